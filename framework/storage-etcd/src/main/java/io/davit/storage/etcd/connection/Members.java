@@ -2,6 +2,7 @@ package io.davit.storage.etcd.connection;
 
 import io.davit.storage.StoreException;
 import io.davit.storage.UnavailableException;
+import io.davit.storage.UnknownOutcomeException;
 import io.grpc.CallOptions;
 import io.grpc.ChannelCredentials;
 import io.grpc.Grpc;
@@ -91,7 +92,7 @@ public final class Members implements AutoCloseable {
     }
 
     /**
-     * @throws io.davit.storage.UnknownOutcomeException when nobody can say whether it was done
+     * @throws UnknownOutcomeException when nobody can say whether it was done
      * @throws StoreException when it was not
      */
     public <Q, A> A write(MethodDescriptor<Q, A> method, Q request) {
@@ -143,9 +144,11 @@ public final class Members implements AutoCloseable {
                 }
                 boolean again = failure == Failure.NOT_DONE || (failure == Failure.UNANSWERED && !write);
                 boolean late = isSilentForLong() || System.nanoTime() - began > longest;
-                if (closed || interrupted || !again || late) {
-                    boolean unknown = write && failure == Failure.UNANSWERED;
-                    throw closed && !unknown ? closedException(e) : failure.explain(member.url(), e, write);
+                if (closed) {
+                    throw closedException(e, write && failure == Failure.UNANSWERED);
+                }
+                if (interrupted || !again || late) {
+                    throw failure.explain(member.url(), e, write);
                 }
                 LockSupport.parkNanos(pause.toNanos());
                 pause = pause.multipliedBy(2).compareTo(LONGEST_PAUSE) < 0 ? pause.multipliedBy(2) : LONGEST_PAUSE;
@@ -161,8 +164,12 @@ public final class Members implements AutoCloseable {
         return now - silent > PATIENCE.toNanos();
     }
 
-    private static StoreException closedException(Throwable cause) {
-        return UnavailableException.unreachable("the connection to etcd was closed meanwhile: try again", cause);
+    private static StoreException closedException(Throwable cause, boolean mayBeWritten) {
+        return mayBeWritten
+                ? new UnknownOutcomeException(
+                        "the connection to etcd was closed before it answered a write: read it before you try again",
+                        cause)
+                : UnavailableException.unreachable("the connection to etcd was closed meanwhile: try again", cause);
     }
 
     @Override
