@@ -1,6 +1,7 @@
 package io.davit.apiserver.aggregation;
 
 import io.davit.apiserver.webhook.ConnectionFailures;
+import io.davit.apiserver.webhook.HttpClients;
 import io.davit.apiserver.webhook.ServiceAddresses;
 import io.davit.apiserver.webhook.ServiceTls;
 import io.davit.apiserver.webhook.Tunnel;
@@ -208,7 +209,7 @@ public final class ExtensionClient implements AutoCloseable {
             clients.clear();
         }
         HttpClient made = ServiceTls.secure(
-                HttpClient.create(connections).option(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) CONNECTED.toMillis()),
+                HttpClients.on(connections).option(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) CONNECTED.toMillis()),
                 trust(server, shown),
                 server.service().host());
         clients.put(wanted, made);

@@ -1,6 +1,7 @@
 package io.davit.apiserver.node;
 
 import io.davit.apiserver.webhook.ConnectionFailures;
+import io.davit.apiserver.webhook.HttpClients;
 import io.davit.apiserver.webhook.ServiceTls;
 import io.davit.apiserver.webhook.Tunnel;
 import io.davit.model.error.ApiException;
@@ -60,7 +61,7 @@ public final class NodeClient implements AutoCloseable {
      * @param reader reads the answer to its end, or gives it up
      */
     public Mono<Void> get(NodeAddress node, String target, Function<Answer, Publisher<Void>> reader) {
-        return HttpClient.create(connections)
+        return HttpClients.on(connections)
                 .secure(spec -> spec.sslContext(tls(node)))
                 .remoteAddress(node::socket)
                 .headers(headers -> headers.set(HttpHeaderNames.HOST, node.authority()))

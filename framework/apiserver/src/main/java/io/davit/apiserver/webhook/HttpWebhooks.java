@@ -159,7 +159,7 @@ public final class HttpWebhooks implements Webhooks, AutoCloseable {
             if (known == null) {
                 SSLContext tls = Trust.context(
                         called.endpoint().caBundle(), called.user().certificate());
-                known = ServiceTls.secure(HttpClient.create(connections), tls, place.host())
+                known = ServiceTls.secure(HttpClients.on(connections), tls, place.host())
                         .headers(headers -> head(headers, called, place));
                 clients.put(called, known);
             }
