@@ -17,5 +17,9 @@
       <groupId>io.davit</groupId>
       <artifactId>davit-cel</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.davit</groupId>
+      <artifactId>davit-patch</artifactId>
+    </dependency>
   </dependencies>
 </project>

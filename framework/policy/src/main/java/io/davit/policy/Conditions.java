@@ -4,6 +4,7 @@ import io.davit.cel.Budget;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,7 +26,7 @@ public sealed interface Conditions {
     static Conditions of(
             List<PolicyExpression> conditions,
             Map<String, PolicyExpression> variables,
-            Map<String, @Nullable Object> names) {
+            Function<String, @Nullable Object> names) {
         if (conditions.isEmpty()) {
             return new Hold();
         }

@@ -2,21 +2,20 @@ package io.davit.policy;
 
 import io.davit.cel.Budget;
 import io.davit.cel.Outcome;
-import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Evaluates expressions of a policy that share one cost budget. */
 final class Evaluator {
 
-    private final Map<String, @Nullable Object> names;
+    private final Variables names;
     private final Budget budget;
 
     /** @param names what expressions may use, beside the variables */
-    Evaluator(Map<String, @Nullable Object> names, Map<String, PolicyExpression> variables, Budget budget) {
-        this.names = new HashMap<>(names);
+    Evaluator(Function<String, @Nullable Object> names, Map<String, PolicyExpression> variables, Budget budget) {
+        this.names = new Variables(variables, names, budget);
         this.budget = budget;
-        this.names.put("variables", new Variables(variables, this.names, budget));
     }
 
     /** The value of an expression, or why it has none. */
@@ -28,7 +27,7 @@ final class Evaluator {
     }
 
     private ExpressionResult evaluate(PolicyExpression.Compiled expression) throws BudgetExceededException {
-        return switch (expression.program().evaluate(names, budget)) {
+        return switch (expression.program().evaluate(names::inScope, budget)) {
             case Outcome.Result result -> new ExpressionResult.Is(result.value());
             case Outcome.Failed failed -> failed(expression, failed.message());
             case Outcome.OverBudget over -> {

@@ -21,6 +21,10 @@ public final class ExemptResources {
 
     private ExemptResources() {}
 
+    public static Set<GroupResource> all() {
+        return RESOURCES;
+    }
+
     public static boolean contain(GroupResource resource) {
         return RESOURCES.contains(resource);
     }

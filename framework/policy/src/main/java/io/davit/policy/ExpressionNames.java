@@ -6,45 +6,77 @@ import io.davit.cel.value.Null;
 import io.davit.model.GroupVersionKind;
 import io.davit.model.GroupVersionResource;
 import io.davit.model.json.Json;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The names that the expressions of policies may use, and their values.
+ * The values of the names that the expressions of one invocation may use. Each is computed when an expression asks for it.
  *
  * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/validating-admission-policy/#validation-expression">Validation expression</a>
  */
-final class ExpressionNames {
+final class ExpressionNames implements Function<String, @Nullable Object> {
 
-    private ExpressionNames() {}
+    private final PolicyRequest request;
+    private final MatchedVersion as;
+    private final GroupVersionResource matched;
+    private final @Nullable ObjectNode namespace;
+    private final @Nullable ObjectNode param;
+    private @Nullable Fields shownRequest;
+    private @Nullable ObjectNode shownNamespace;
 
     /**
-     * Those of one invocation.
-     *
      * @param as the version in which the policy wants to see the objects
      * @param matched the resource that matched, as {@code request.resource}
      * @param namespace null where there is none, or none is shown
      * @param param null where there is none
      */
-    static Map<String, @Nullable Object> of(
+    ExpressionNames(
             PolicyRequest request,
             MatchedVersion as,
             GroupVersionResource matched,
             @Nullable ObjectNode namespace,
             @Nullable ObjectNode param) {
-        Map<String, @Nullable Object> names = new HashMap<>();
-        names.put("object", request.object(as));
-        names.put("oldObject", request.oldObject(as));
-        names.put("request", withNulls(shown(request, as.kind(), matched)));
-        names.put("namespaceObject", namespace == null ? null : withoutOwnership(namespace));
-        names.put("params", param);
-        names.put("authorizer", request.authorizer());
-        names.put("authorizer.requestResource", requested(request));
-        return names;
+        this.request = request;
+        this.as = as;
+        this.matched = matched;
+        this.namespace = namespace;
+        this.param = param;
+    }
+
+    /** Null for an unknown name. */
+    @Override
+    public @Nullable Object apply(String name) {
+        return switch (name) {
+            case "object" -> orNull(request.object(as));
+            case "oldObject" -> orNull(request.oldObject(as));
+            case "params" -> orNull(param);
+            case "request" -> shownRequest();
+            case "namespaceObject" -> orNull(shownNamespace());
+            case "authorizer" -> request.authorizer();
+            case "authorizer.requestResource" -> requested(request);
+            default -> null;
+        };
+    }
+
+    private static Object orNull(@Nullable ObjectNode object) {
+        return object == null ? Null.NULL : object;
+    }
+
+    private Fields shownRequest() {
+        if (shownRequest == null) {
+            shownRequest = withNulls(shown(request, as.kind(), matched));
+        }
+        return shownRequest;
+    }
+
+    private @Nullable ObjectNode shownNamespace() {
+        if (shownNamespace == null && namespace != null) {
+            shownNamespace = withoutOwnership(namespace);
+        }
+        return shownNamespace;
     }
 
     /** A request without options has the null there. */

@@ -18,9 +18,16 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param refusals why it is refused; empty when it may pass
  * @param warnings for the client
+ * @param audited what does not hold, of bindings with the action {@code Audit}
  * @param annotations for the audit event
+ * @param evaluated the names of the policies that the request was for
  */
-public record Findings(List<Refusal> refusals, List<Warning> warnings, List<Annotation> annotations) {
+public record Findings(
+        List<Refusal> refusals,
+        List<Warning> warnings,
+        List<Warning> audited,
+        List<Annotation> annotations,
+        List<String> evaluated) {
 
     /**
      * A reason to refuse the request.
@@ -46,12 +53,15 @@ public record Findings(List<Refusal> refusals, List<Warning> warnings, List<Anno
 
     public record Annotation(String key, String value) {}
 
-    private static final String FAILURE = "validation.policy.admission.k8s.io/validation_failure";
+    /** The key of the annotations that tell what was {@link #audited}. */
+    public static final String FAILURE = "validation.policy.admission.k8s.io/validation_failure";
+
     private static final int LONGEST_ANNOTATION = 10 * 1024;
 
     /** Lets policies judge a request, and does what their bindings want done about what does not hold. */
     public static Findings of(List<BoundPolicy<ValidatingPolicy>> policies, PolicyRequest request, ParamSource params) {
-        Findings findings = new Findings(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+        Findings findings = new Findings(
+                new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
         for (BoundPolicy<ValidatingPolicy> each : policies) {
             findings.judge(each, request, params);
         }
@@ -80,10 +90,13 @@ public record Findings(List<Refusal> refusals, List<Warning> warnings, List<Anno
                 annotations.add(new Annotation(bound.policy().name() + "/" + key, String.join(", ", all))));
     }
 
-    private static Verdict verdict(Invocation.Ready<ValidatingPolicy> invocation, PolicyRequest request) {
+    private Verdict verdict(Invocation.Ready<ValidatingPolicy> invocation, PolicyRequest request) {
         ValidatingPolicy policy = invocation.policy();
         return switch (invocation.conditions(request)) {
-            case Conditions.Hold hold -> new ValidationRun(policy, invocation.names(request)).judge();
+            case Conditions.Hold hold -> {
+                evaluated.add(policy.name());
+                yield new ValidationRun(policy, invocation.names(request)).judge();
+            }
             case Conditions.DoNotHold doNotHold -> Verdict.NOTHING;
             case Conditions.Fail fail -> policy.ignoresFailures() ? Verdict.NOTHING : Verdict.failed(fail.why());
         };
@@ -95,7 +108,10 @@ public record Findings(List<Refusal> refusals, List<Warning> warnings, List<Anno
                 switch (action) {
                     case "Deny" -> refuse(policy, binding, denial.message(), denial.reason());
                     case "Warn" -> warnings.add(new Warning(policy.name(), binding.name(), denial.message()));
-                    case "Audit" -> annotations.add(new Annotation(FAILURE, failure(binding, denial)));
+                    case "Audit" -> {
+                        audited.add(new Warning(policy.name(), binding.name(), denial.message()));
+                        annotations.add(new Annotation(FAILURE, failure(binding, denial)));
+                    }
                     default -> throw new IllegalStateException("no such action: " + action);
                 }
             }

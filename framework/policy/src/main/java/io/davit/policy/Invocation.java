@@ -1,10 +1,12 @@
 package io.davit.policy;
 
+import java.util.Objects;
+
 import io.davit.model.error.ApiException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -34,14 +36,14 @@ public sealed interface Invocation<P extends Policy> {
             if (policy.conditions().isEmpty()) {
                 return new Conditions.Hold();
             }
-            Map<String, @Nullable Object> names =
-                    ExpressionNames.of(request, as, request.itself().resource(), null, param);
+            Function<String, @Nullable Object> names =
+                    new ExpressionNames(request, as, request.itself().resource(), null, param);
             return Conditions.of(policy.conditions(), policy.variables(), names);
         }
 
         /** What the policy's own expressions may use, beside its variables. */
-        Map<String, @Nullable Object> names(PolicyRequest request) {
-            return ExpressionNames.of(request, as, as.resource(), request.namespaceObject(), param);
+        Function<String, @Nullable Object> names(PolicyRequest request) {
+            return new ExpressionNames(request, as, as.resource(), request.namespaceObject(), param);
         }
     }
 

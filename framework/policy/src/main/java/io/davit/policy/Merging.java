@@ -1,9 +1,8 @@
-package io.davit.registry.policy;
+package io.davit.policy;
 
 import io.davit.model.GroupVersionKind;
 import io.davit.patch.typed.Type;
 import io.davit.patch.typed.Typed;
-import io.davit.policy.MutationException;
 import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -12,14 +11,16 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/mutating-admission-policy/#patch-type-applyconfiguration">Apply configuration</a>
  */
-final class Merging {
+public final class Merging {
 
     private Merging() {}
 
-    /** Both objects are left alone. */
-    static ObjectNode merge(Type type, GroupVersionKind kind, ObjectNode object, ObjectNode configuration)
+    /** The object is left alone; the configuration is taken over. */
+    public static ObjectNode merge(Type type, GroupVersionKind kind, ObjectNode object, ObjectNode configuration)
             throws MutationException {
         String apiVersion = kind.apiVersion();
+        configuration.set("apiVersion", object.get("apiVersion"));
+        configuration.set("kind", object.get("kind"));
         Typed patch = new Typed(configuration, type, apiVersion);
         List<String> complaints = patch.complaintsAlsoOfNulls();
         if (!complaints.isEmpty()) {
@@ -37,7 +38,13 @@ final class Merging {
         return complaints.size() == 1 ? complaints.getFirst() : "errors:\n  " + String.join("\n  ", complaints);
     }
 
-    static MutationException failed(String why) {
+    /** The failure for a kind whose schema is not known. */
+    public static MutationException unknownType(GroupVersionKind kind) {
+        return failed("failed to convert patch object to typed object: no corresponding type for " + kind.group() + "/"
+                + kind.version() + ", Kind=" + kind.kind());
+    }
+
+    private static MutationException failed(String why) {
         return new MutationException("error applying patch: " + why);
     }
 }

@@ -11,7 +11,7 @@ import tools.jackson.databind.JsonNode;
  *
  * @param names names of objects; empty for all
  */
-record Rule(
+public record Rule(
         List<String> operations,
         List<String> groups,
         List<String> versions,
@@ -37,7 +37,21 @@ record Rule(
                 && has(groups, resource.group())
                 && has(versions, resource.version())
                 && coversScope(resource, namespace)
-                && resources.stream().anyMatch(each -> covers(each, resource.resource(), subresource));
+                && coversResource(resource.resource(), subresource);
+    }
+
+    private boolean coversResource(String resource, String subresource) {
+        for (String each : resources) {
+            if (covers(each, resource, subresource)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Whether it is about some of the creations of a resource's objects. */
+    public boolean coversCreating(GroupVersionResource resource, boolean namespaced) {
+        return covers("CREATE", resource, "", namespaced ? "any" : "");
     }
 
     boolean covers(String name) {

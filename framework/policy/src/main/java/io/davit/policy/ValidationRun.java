@@ -8,7 +8,7 @@ import io.davit.policy.Verdict.Denial;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Evaluates a validating policy for one request and one parameter object. */
@@ -17,10 +17,10 @@ final class ValidationRun {
     private static final int LONGEST_MESSAGE = 5 * 1024;
 
     private final ValidatingPolicy policy;
-    private final Map<String, @Nullable Object> names;
+    private final Function<String, @Nullable Object> names;
 
     /** @param names what expressions may use, beside the policy's own variables */
-    ValidationRun(ValidatingPolicy policy, Map<String, @Nullable Object> names) {
+    ValidationRun(ValidatingPolicy policy, Function<String, @Nullable Object> names) {
         this.policy = policy;
         this.names = names;
     }

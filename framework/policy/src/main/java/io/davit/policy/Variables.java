@@ -5,6 +5,7 @@ import io.davit.cel.Fields;
 import io.davit.cel.Outcome;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,15 +14,21 @@ import org.jspecify.annotations.Nullable;
 final class Variables implements Fields {
 
     private final Map<String, PolicyExpression> expressions;
-    private final Map<String, @Nullable Object> names;
+    private final Function<String, @Nullable Object> names;
     private final Budget budget;
     private final Map<String, Outcome> outcomes = new HashMap<>();
 
-    /** @param names what the variables' expressions may use, these variables among them */
-    Variables(Map<String, PolicyExpression> expressions, Map<String, @Nullable Object> names, Budget budget) {
+    /** @param names what the variables' expressions may use, beside these variables */
+    Variables(Map<String, PolicyExpression> expressions, Function<String, @Nullable Object> names, Budget budget) {
         this.expressions = expressions;
         this.names = names;
         this.budget = budget;
+    }
+
+    /** The value of a name in the policy's expressions; null for an unknown name. */
+    @Nullable
+    Object inScope(String name) {
+        return name.equals("variables") ? this : names.apply(name);
     }
 
     @Override
@@ -42,7 +49,7 @@ final class Variables implements Fields {
         return switch (expression) {
             case PolicyExpression.Refused refused -> failed(name, "compile", refused.why());
             case PolicyExpression.Compiled compiled ->
-                switch (compiled.program().evaluate(names, budget)) {
+                switch (compiled.program().evaluate(this::inScope, budget)) {
                     case Outcome.Result result -> result;
                     case Outcome.Failed failed -> failed(name, "evaluate", failed.message());
                     case Outcome.OverBudget over -> failed(name, "evaluate", Outcome.OverBudget.STOPPED);

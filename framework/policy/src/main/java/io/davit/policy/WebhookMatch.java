@@ -46,7 +46,7 @@ public record WebhookMatch(MatchConstraints constraint, List<PolicyExpression> c
                 : Conditions.of(
                         conditions,
                         Map.of(),
-                        ExpressionNames.of(request, as, request.itself().resource(), null, null));
+                        new ExpressionNames(request, as, request.itself().resource(), null, null));
     }
 
     /** The {@code request} of an AdmissionReview. */

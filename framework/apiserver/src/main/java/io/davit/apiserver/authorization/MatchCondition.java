@@ -50,7 +50,7 @@ final class MatchCondition {
                         .<PolicyExpression>map(each -> each.expression)
                         .toList(),
                 Map.of(),
-                Map.of("request", spec));
+                Map.of("request", spec)::get);
     }
 
     /** Made when the first condition needs it. */

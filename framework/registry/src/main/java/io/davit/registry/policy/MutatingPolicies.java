@@ -8,7 +8,6 @@ import io.davit.model.meta.Meta;
 import io.davit.policy.Binding;
 import io.davit.policy.BoundPolicy;
 import io.davit.policy.Conditions;
-import io.davit.policy.ExemptResources;
 import io.davit.policy.Invocation;
 import io.davit.policy.MutatingPolicy;
 import io.davit.policy.MutationException;
@@ -53,8 +52,9 @@ public final class MutatingPolicies implements AdmissionPlugin {
         if (attributes.operation() == Operation.DELETE) {
             return;
         }
-        List<BoundPolicy<MutatingPolicy>> bound = policies.bound();
-        if (bound.isEmpty() || ExemptResources.contain(attributes.target().groupResource())) {
+        List<BoundPolicy<MutatingPolicy>> bound =
+                policies.bound(attributes.target().groupResource());
+        if (bound.isEmpty()) {
             return;
         }
         AdmittedRequest request = new AdmittedRequest(attributes, catalog, authorizer);

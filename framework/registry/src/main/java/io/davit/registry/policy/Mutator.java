@@ -5,6 +5,7 @@ import io.davit.model.error.ApiException;
 import io.davit.patch.JsonPatch;
 import io.davit.patch.typed.Type;
 import io.davit.policy.Invocation;
+import io.davit.policy.Merging;
 import io.davit.policy.MutatingPolicy;
 import io.davit.policy.MutatingPolicy.Mutation;
 import io.davit.policy.MutationException;
@@ -42,10 +43,7 @@ final class Mutator {
     }
 
     private void merge(ObjectNode configuration) throws MutationException {
-        ObjectNode object = object();
-        configuration.set("apiVersion", object.get("apiVersion"));
-        configuration.set("kind", object.get("kind"));
-        replace(Merging.merge(type(), invocation.as().kind(), object, configuration));
+        replace(Merging.merge(type(), invocation.as().kind(), object(), configuration));
     }
 
     /** A subresource with a kind of its own has a type only where the kind is also one of a resource: a Binding, but no Scale. */
@@ -54,8 +52,7 @@ final class Mutator {
         ServedVersion as = request.served(invocation.as());
         ServedVersion served = kind.equals(as.definition().kind()) ? as : catalog.find(kind);
         if (served == null) {
-            throw Merging.failed("failed to convert patch object to typed object: no corresponding type for "
-                    + kind.group() + "/" + kind.version() + ", Kind=" + kind.kind());
+            throw Merging.unknownType(kind);
         }
         return served.codec().type();
     }

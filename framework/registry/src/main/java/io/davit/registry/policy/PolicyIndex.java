@@ -1,8 +1,10 @@
 package io.davit.registry.policy;
 
+import io.davit.model.GroupResource;
 import io.davit.model.meta.Meta;
 import io.davit.policy.Binding;
 import io.davit.policy.BoundPolicy;
+import io.davit.policy.PoliciesByResource;
 import io.davit.policy.Policy;
 import io.davit.registry.cache.CachedObject;
 import io.davit.registry.cache.ObjectCache;
@@ -35,9 +37,11 @@ final class PolicyIndex<P extends Policy> {
         this.reader = reader;
     }
 
-    List<BoundPolicy<P>> bound() {
+    /** Those that may match a write of this resource. */
+    List<BoundPolicy<P>> bound(GroupResource resource) {
         Image<P> known = image;
-        return known != null && known.isNew(policies.cache(), bindings.cache()) ? known.bound : renewed().bound;
+        return (known != null && known.isNew(policies.cache(), bindings.cache()) ? known : renewed())
+                .bound.of(resource);
     }
 
     private synchronized Image<P> renewed() {
@@ -67,7 +71,11 @@ final class PolicyIndex<P extends Policy> {
                 bound.add(new BoundPolicy<>(now.policy, itsBindings));
             }
         });
-        Image<P> made = new Image<>(policyChanges, bindingChanges, List.copyOf(bound), read);
+        Image<P> made = new Image<>(
+                policyChanges,
+                bindingChanges,
+                new PoliciesByResource<>(bound, each -> each.policy().constraint()),
+                read);
         image = made;
         return made;
     }
@@ -84,7 +92,10 @@ final class PolicyIndex<P extends Policy> {
     private record Read<P>(long revision, String uid, long generation, P policy) {}
 
     private record Image<P extends Policy>(
-            long policyChanges, long bindingChanges, List<BoundPolicy<P>> bound, Map<String, Read<P>> read) {
+            long policyChanges,
+            long bindingChanges,
+            PoliciesByResource<BoundPolicy<P>> bound,
+            Map<String, Read<P>> read) {
 
         boolean isNew(ObjectCache policies, ObjectCache bindings) {
             return policyChanges == policies.changes() && bindingChanges == bindings.changes();

@@ -3,7 +3,6 @@ package io.davit.registry.policy;
 import io.davit.model.error.ApiException;
 import io.davit.model.error.Cause;
 import io.davit.policy.BoundPolicy;
-import io.davit.policy.ExemptResources;
 import io.davit.policy.Findings;
 import io.davit.policy.ValidatingPolicy;
 import io.davit.rbac.Authorizer;
@@ -39,8 +38,9 @@ public final class ValidatingPolicies implements AdmissionPlugin {
 
     @Override
     public void validate(Attributes attributes) {
-        List<BoundPolicy<ValidatingPolicy>> bound = policies.bound();
-        if (bound.isEmpty() || ExemptResources.contain(attributes.target().groupResource())) {
+        List<BoundPolicy<ValidatingPolicy>> bound =
+                policies.bound(attributes.target().groupResource());
+        if (bound.isEmpty()) {
             return;
         }
         Findings findings = Findings.of(bound, new AdmittedRequest(attributes, catalog, authorizer), params);

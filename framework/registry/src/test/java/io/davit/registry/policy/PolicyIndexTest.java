@@ -2,6 +2,7 @@ package io.davit.registry.policy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.davit.model.GroupResource;
 import io.davit.policy.Binding;
 import io.davit.policy.ValidatingPolicy;
 import io.davit.registry.LocalRegistry;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Test;
 
 class PolicyIndexTest {
 
+    private static final GroupResource PODS = new GroupResource("", "pods");
     private static final String GROUP = "admissionregistration.k8s.io/v1/";
 
     private final LocalRegistry local = new LocalRegistry();
@@ -41,8 +43,8 @@ class PolicyIndexTest {
         bind("two", "a");
         bind("three", "a");
         bind("four", "missing");
-        assertThat(index.bound()).extracting(each -> each.policy().name()).containsExactly("a", "b");
-        assertThat(index.bound().getFirst().bindings())
+        assertThat(index.bound(PODS)).extracting(each -> each.policy().name()).containsExactly("a", "b");
+        assertThat(index.bound(PODS).getFirst().bindings())
                 .extracting(Binding::name)
                 .containsExactly("three", "two");
     }
@@ -53,13 +55,13 @@ class PolicyIndexTest {
         policy("b");
         bind("a", "a");
         bind("b", "b");
-        index.bound();
-        index.bound();
+        index.bound(PODS);
+        index.bound(PODS);
         bind("more", "a");
-        index.bound();
+        index.bound(PODS);
         assertThat(read).containsExactly("a", "b");
         local.patch(target("validatingadmissionpolicies", "b"), "{'spec':{'failurePolicy':'Ignore'}}");
-        index.bound();
+        index.bound(PODS);
         assertThat(read).containsExactly("a", "b", "b");
     }
 
@@ -67,17 +69,19 @@ class PolicyIndexTest {
     void doesNotReadAPolicyAgainForItsStatus() {
         policy("a");
         bind("a", "a");
-        index.bound();
+        index.bound(PODS);
         Target status = new Target(target("validatingadmissionpolicies", "a").served(), "", "a", "status");
         local.patch(status, "{'status':{'observedGeneration':1}}");
         local.patch(target("validatingadmissionpolicies", "a"), "{'metadata':{'labels':{'new':'label'}}}");
-        index.bound();
+        index.bound(PODS);
         assertThat(read).containsExactly("a");
     }
 
     @Test
     void staysTheSameWhileNothingChanges() {
-        assertThat(index.bound()).isSameAs(index.bound()).isEmpty();
+        policy("a");
+        bind("a", "a");
+        assertThat(index.bound(PODS).getFirst()).isSameAs(index.bound(PODS).getFirst());
     }
 
     private StoredResource storedResource(String resource) {
