@@ -81,6 +81,7 @@
             <configuration>
               <includes>
                 <include>io/davit/generator/build/ChartContract*</include>
+                <include>io/davit/generator/chart/Helm.class</include>
               </includes>
             </configuration>
           </execution>

@@ -7,6 +7,7 @@ import io.davit.webhook.review.AdmissionReviews;
 import io.davit.webhook.review.AdmissionWebhook;
 import io.davit.webhook.review.BadReview;
 import io.davit.webhook.review.Conversions;
+import io.davit.webhook.review.ReviewEndpoint;
 import io.davit.webhook.server.Question;
 import io.davit.webhook.server.Reply;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -39,6 +40,7 @@ public final class Answers implements Function<Question, Reply> {
 
     public Answers(
             List<AdmissionWebhook> webhooks,
+            List<ReviewEndpoint> endpoints,
             AdmissionReviews reviews,
             Conversions conversions,
             MeterRegistry registry) {
@@ -47,6 +49,7 @@ public final class Answers implements Function<Question, Reply> {
             add(Paths.CHECK + webhook.name(), webhook.name(), body -> answer(reviews.check(webhook, body)));
             add(Paths.DEFAULTS + webhook.name(), webhook.name(), body -> answer(reviews.defaults(webhook, body)));
         });
+        endpoints.forEach(endpoint -> add(Paths.of(endpoint), endpoint.name(), body -> answer(endpoint.answer(body))));
         add(Paths.CONVERT, "convert", body -> new Answer(Verdict.CONVERTED, conversions.answer(body)));
         add(Paths.TRIAL, "trial", body -> answer(reviews.refuse(body, Registration.TRIAL_ANSWER)));
     }

@@ -3,12 +3,14 @@ package io.davit.webhook;
 import io.davit.pki.ServingKeyManager;
 import io.davit.webhook.certificate.Certificates;
 import io.davit.webhook.registration.Registration;
+import io.davit.webhook.registration.TrialFailure;
 import io.davit.webhook.server.Question;
 import io.davit.webhook.server.Reply;
 import io.davit.webhook.server.ReviewLimits;
 import io.davit.webhook.server.ReviewServer;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -33,7 +35,6 @@ public final class Webhooks implements SmartLifecycle {
     private static final Logger LOG = LoggerFactory.getLogger(Webhooks.class);
     private static final Duration FIRST_PAUSE = Duration.ofMillis(250);
     private static final Duration LONG_PAUSE = Duration.ofSeconds(4);
-    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(30);
 
     private final Settings settings;
     private final Supplier<Certificates> certificates;
@@ -50,19 +51,12 @@ public final class Webhooks implements SmartLifecycle {
      * @param needed whether there is anything to ask
      * @param host the address to listen at
      * @param port 0 for any free one
-     * @param pod the name of this replica
      * @param startTimeout how long the application's start waits until the API server asks
      * @param interval after which certificates and configurations are looked at again
      * @param silence how long nobody may have asked anything when the last connection is closed
      */
     public record Settings(
-            boolean needed,
-            String host,
-            int port,
-            String pod,
-            Duration startTimeout,
-            Duration interval,
-            Duration silence) {}
+            boolean needed, String host, int port, Duration startTimeout, Duration interval, Duration silence) {}
 
     /**
      * Nothing is read or asked before the start.
@@ -136,6 +130,11 @@ public final class Webhooks implements SmartLifecycle {
         return registered.getCount() == 0;
     }
 
+    /** Whether the last look found the API server asking them, or had it do so. */
+    public boolean areAsked() {
+        return areRegistered() && problem == null;
+    }
+
     /** What was wrong at the last look; empty if nothing was. */
     public Optional<String> problem() {
         return Optional.ofNullable(problem);
@@ -176,7 +175,13 @@ public final class Webhooks implements SmartLifecycle {
         List<X509Certificate> trusted;
         do {
             trusted = shown.authorities();
-            registry.keep(trusted);
+            try {
+                registry.keep(trusted);
+            } catch (TrialFailure e) {
+                // The certificate may be the cause, such as one that expired while nothing ran.
+                shown.refresh();
+                throw e;
+            }
             if (!areRegistered()) {
                 LOG.info("The API server asks the webhooks");
                 registered.countDown();
@@ -205,7 +210,7 @@ public final class Webhooks implements SmartLifecycle {
                     tell(e, pause);
                 }
                 Thread.sleep(pause);
-                pause = pause.multipliedBy(2).compareTo(LONGEST_PAUSE) < 0 ? pause.multipliedBy(2) : LONGEST_PAUSE;
+                pause = Collections.min(List.of(pause.multipliedBy(2), settings.interval()));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -217,7 +222,7 @@ public final class Webhooks implements SmartLifecycle {
     private void tell(RuntimeException e, Duration pause) {
         String message = Objects.requireNonNullElse(e.getMessage(), e.getClass().getSimpleName());
         problem = message;
-        boolean matters = areRegistered() || pause.compareTo(LONG_PAUSE) >= 0;
+        boolean matters = areRegistered() || pause.compareTo(LONG_PAUSE) >= 0 || pause.equals(settings.interval());
         if (isRunning() && matters && !message.equals(told)) {
             told = message;
             LOG.warn("Webhooks {}: {}", areRegistered() ? "cannot be kept up" : "wait to be registered", message);
@@ -237,7 +242,7 @@ public final class Webhooks implements SmartLifecycle {
 
     private boolean withdraw(Registration registry) {
         try {
-            return registry.withdraw(settings.pod());
+            return registry.withdraw();
         } catch (RuntimeException e) {
             LOG.warn("The API server may go on asking the webhooks, which stop: {}", e.getMessage());
             return false;

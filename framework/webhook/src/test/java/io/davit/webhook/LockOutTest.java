@@ -13,6 +13,7 @@ import io.davit.pki.HostNames;
 import io.davit.pki.ServerIdentity;
 import io.davit.webhook.certificate.OwnCertificates;
 import io.davit.webhook.registration.Address;
+import io.davit.webhook.registration.Entries;
 import io.davit.webhook.registration.Registration;
 import io.davit.webhook.registration.Scope;
 import io.davit.webhook.review.AdmissionReviews;
@@ -96,8 +97,7 @@ class LockOutTest {
                 "policies",
                 "guard",
                 new Address.Beside("127.0.0.1", port),
-                Scope.of(Set.of(), List.of("guard")),
-                policies,
+                Entries.of(policies.getFirst(), Scope.of(Set.of(), List.of("guard"))),
                 converted);
     }
 
@@ -110,8 +110,7 @@ class LockOutTest {
 
     private Webhooks webhooks(Duration startTimeout, IntFunction<Registration> registration) {
         return new Webhooks(
-                new Webhooks.Settings(
-                        true, "127.0.0.1", 0, "guard-0", startTimeout, Duration.ofMillis(50), Duration.ZERO),
+                new Webhooks.Settings(true, "127.0.0.1", 0, startTimeout, Duration.ofMillis(50), Duration.ZERO),
                 () -> new OwnCertificates(
                         ServerIdentity.create("policies", HERE, Clock.systemUTC()),
                         HERE,
@@ -119,6 +118,7 @@ class LockOutTest {
                         Clock.systemUTC()),
                 new Answers(
                         policies,
+                        List.of(),
                         new AdmissionReviews(SERVER.json().mapper(), Constraints.none()),
                         new Conversions(SERVER.json().mapper()),
                         new SimpleMeterRegistry()),

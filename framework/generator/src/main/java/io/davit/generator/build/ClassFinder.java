@@ -27,6 +27,7 @@ final class ClassFinder {
             "Lio/davit/operator/Webhook;",
             "Lio/davit/operator/RbacRule",
             "io/davit/operator/Conversion",
+            "io/davit/webhook/review/ReviewEndpoint",
             "io/javaoperatorsdk/operator/api/",
             "Lio/fabric8/kubernetes/model/annotation/Group;");
 

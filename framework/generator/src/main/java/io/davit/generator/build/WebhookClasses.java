@@ -25,6 +25,7 @@ import java.util.stream.Stream;
 record WebhookClasses(boolean any, Set<String> converted) {
 
     private static final String LIBRARY = "io/davit/webhook/Webhooks.class";
+    private static final String ENDPOINT = "io.davit.webhook.review.ReviewEndpoint";
 
     /** Without the library that answers there is nothing to ask. */
     static WebhookClasses in(Collection<Class<?>> classes, ClassLoader loader) {
@@ -60,6 +61,8 @@ record WebhookClasses(boolean any, Set<String> converted) {
 
     private static boolean checksOrCompletes(Class<?> type) {
         return type.isAnnotationPresent(Webhook.class)
+                || Stream.of(type.getInterfaces())
+                        .anyMatch(each -> each.getName().equals(ENDPOINT))
                 || (type.isAnnotationPresent(Operator.class)
                         && OperatorPlan.of(type).steps().stream()
                                 .anyMatch(step -> step.role() == Role.CHECK || step.role() == Role.DEFAULTS));

@@ -18,9 +18,9 @@ import java.util.stream.Stream;
  *
  * @param home where it finds a {@code kubeconfig}, and keeps its own files
  */
-record Helm(Path program, Path home) {
+public record Helm(Path program, Path home) {
 
-    static Optional<Helm> find(Path home) {
+    public static Optional<Helm> find(Path home) {
         return Stream.of(System.getenv("PATH").split(File.pathSeparator))
                 .map(folder -> Path.of(folder, "helm"))
                 .filter(Files::isExecutable)
@@ -29,7 +29,7 @@ record Helm(Path program, Path home) {
     }
 
     /** Runs it successfully, and gives what it prints. */
-    String run(String... arguments) throws IOException, InterruptedException {
+    public String run(String... arguments) throws IOException, InterruptedException {
         return run(true, arguments);
     }
 

@@ -15,9 +15,12 @@ import io.davit.webhook.review.AdmissionWebhook;
 import io.davit.webhook.review.Constraints;
 import io.davit.webhook.review.Conversions;
 import io.davit.webhook.review.JakartaConstraints;
+import io.davit.webhook.review.ReviewEndpoint;
 import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import jakarta.validation.Validator;
 import java.util.ArrayList;
@@ -41,7 +44,8 @@ import org.springframework.core.GenericTypeResolver;
 import org.springframework.core.env.Environment;
 
 /**
- * Has the API server ask the {@code @Check} and {@code @Defaults} methods of every {@link Operator} and {@link Webhook}, and every {@link Conversion}.
+ * Has the API server ask the {@code @Check} and {@code @Defaults} methods of every {@link Operator} and {@link Webhook}, every {@link Conversion} and every
+ * {@link ReviewEndpoint}.
  */
 @AutoConfiguration(
         after = OperatorAutoConfiguration.class,
@@ -63,17 +67,28 @@ public final class WebhookAutoConfiguration {
             Environment environment) {
         Conversions conversions = new Conversions(json.mapper());
         beans.getBeansOfType(Conversion.class).values().forEach(bean -> add(bean, conversions));
+        String application = environment.getProperty("spring.application.name", "operator");
         return new WebhookFactory(
                         properties,
                         operators,
                         json.mapper(),
                         client::getObject,
-                        environment.getProperty("spring.application.name", "operator"))
+                        application,
+                        environment.getProperty("HOSTNAME", application))
                 .make(
                         admission(beans),
+                        List.copyOf(beans.getBeansOfType(ReviewEndpoint.class).values()),
                         conversions,
                         constraints.getIfAvailable(Constraints::none),
                         meters.getIfAvailable(CompositeMeterRegistry::new));
+    }
+
+    @Bean
+    MeterBinder webhookRegistrationGauge(ObjectProvider<Webhooks> webhooks) {
+        return meters -> Gauge.builder(
+                        "davit.webhook.registered", () -> webhooks.getObject().areAsked() ? 1 : 0)
+                .description("Whether the API server asks the webhooks")
+                .register(meters);
     }
 
     private static List<AdmissionWebhook> admission(ListableBeanFactory beans) {

@@ -11,16 +11,21 @@ import io.davit.webhook.certificate.MountedCertificates;
 import io.davit.webhook.certificate.OwnCertificates;
 import io.davit.webhook.certificate.SharedCertificates;
 import io.davit.webhook.registration.Address;
+import io.davit.webhook.registration.Entries;
+import io.davit.webhook.registration.Entry;
 import io.davit.webhook.registration.Registration;
 import io.davit.webhook.registration.Scope;
 import io.davit.webhook.review.AdmissionReviews;
 import io.davit.webhook.review.AdmissionWebhook;
 import io.davit.webhook.review.Constraints;
 import io.davit.webhook.review.Conversions;
+import io.davit.webhook.review.ReviewEndpoint;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -34,12 +39,12 @@ record WebhookFactory(
         OperatorProperties operators,
         ObjectMapper mapper,
         Supplier<KubernetesClient> client,
-        String application) {
+        String application,
+        String pod) {
 
     private static final Logger LOG = LoggerFactory.getLogger(WebhookFactory.class);
     private static final String ANYWHERE = "0.0.0.0";
     private static final Set<String> HERE = Set.of("127.0.0.1", "::1", "localhost");
-    private static final Duration LOOK = Duration.ofSeconds(30);
 
     /** Longer than any replica or API server takes to hear of a change, with a pause in which it is cut off. */
     private static final Duration OVERLAP = Duration.ofMinutes(10);
@@ -48,32 +53,50 @@ record WebhookFactory(
     private static final Duration SILENCE = Duration.ofSeconds(5);
 
     Webhooks make(
-            List<AdmissionWebhook> webhooks, Conversions conversions, Constraints constraints, MeterRegistry meters) {
+            List<AdmissionWebhook> webhooks,
+            List<ReviewEndpoint> endpoints,
+            Conversions conversions,
+            Constraints constraints,
+            MeterRegistry meters) {
         boolean inCluster = properties.service() != null;
         return new Webhooks(
                 new Webhooks.Settings(
-                        isNeeded(webhooks, conversions),
+                        isNeeded(!webhooks.isEmpty()
+                                || !endpoints.isEmpty()
+                                || !conversions.definitions().isEmpty()),
                         !inCluster && HERE.contains(properties.host()) ? properties.host() : ANYWHERE,
                         properties.port(),
-                        Objects.requireNonNullElse(System.getenv("HOSTNAME"), application),
                         properties.startTimeout(),
-                        LOOK,
+                        properties.interval(),
                         inCluster ? SILENCE : Duration.ZERO),
                 this::certificates,
-                new Answers(webhooks, new AdmissionReviews(mapper, constraints), conversions, meters),
+                new Answers(webhooks, endpoints, new AdmissionReviews(mapper, constraints), conversions, meters),
                 port -> new Registration(
                         client.get(),
                         mapper,
                         name(),
                         namespace(),
                         address(port),
-                        Scope.of(operators.namespaces(), inCluster ? List.of(namespace()) : List.of()),
-                        webhooks,
+                        entries(webhooks, endpoints),
                         properties.conversions() ? conversions.definitions() : Set.of()));
     }
 
-    private boolean isNeeded(List<AdmissionWebhook> webhooks, Conversions conversions) {
-        boolean any = !webhooks.isEmpty() || !conversions.definitions().isEmpty();
+    private List<Entry> entries(List<AdmissionWebhook> webhooks, List<ReviewEndpoint> endpoints) {
+        Set<String> excluded = new HashSet<>(properties.excludedNamespaces());
+        if (properties.service() != null) {
+            excluded.add(namespace());
+        }
+        Scope scope = Scope.of(operators.namespaces(), excluded);
+        List<Entry> entries = new ArrayList<>();
+        webhooks.forEach(webhook -> entries.addAll(Entries.of(webhook, scope)));
+        endpoints.forEach(endpoint -> entries.addAll(Entries.of(endpoint, scope)));
+        if (properties.watchdog()) {
+            entries.add(Entries.probe(name(), namespace()));
+        }
+        return entries;
+    }
+
+    private boolean isNeeded(boolean any) {
         if (any && !operators.clusters().isEmpty()) {
             LOG.warn(
                     "No API server asks the webhooks: they are for one cluster, and davit.operator.clusters names several");
@@ -93,7 +116,7 @@ record WebhookFactory(
     private Address address(int port) {
         return properties.service() == null
                 ? new Address.Beside(properties.host(), port)
-                : new Address.InCluster(namespace(), properties.service());
+                : new Address.InCluster(namespace(), properties.service(), properties.servicePort(), pod);
     }
 
     /** They hold in real time, whatever time a test has made it for the operators. */

@@ -4,6 +4,7 @@ import io.davit.pki.Credential;
 import io.davit.pki.HostNames;
 import io.davit.pki.PkiException;
 import io.davit.pki.ServerIdentity;
+import io.davit.webhook.registration.InstallationRole;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -41,7 +42,7 @@ public final class SharedCertificates implements Certificates {
     private volatile @Nullable ServerIdentity identity;
 
     /**
-     * @param name of the Secret
+     * @param name of the Secret, and of the {@link InstallationRole}
      * @param overlap after which every replica and every API server has surely heard of a step
      */
     public SharedCertificates(
@@ -120,6 +121,7 @@ public final class SharedCertificates implements Certificates {
         Secret wanted = secret.withData(null).withStringData(next.toPem()).build();
         try {
             if (before == null) {
+                InstallationRole.adopt(client, name, wanted);
                 client.resource(wanted).create();
             } else {
                 client.resource(wanted).update();

@@ -7,8 +7,12 @@ import java.util.List;
 /** Where the API server reaches the webhooks. */
 public sealed interface Address {
 
-    /** A Service of the cluster. */
-    record InCluster(String namespace, String service) implements Address {}
+    /**
+     * A Service of the cluster.
+     *
+     * @param pod the name of this replica
+     */
+    record InCluster(String namespace, String service, int port, String pod) implements Address {}
 
     /** This process, while it runs beside the cluster and not in it. */
     record Beside(String host, int port) implements Address {}
@@ -16,7 +20,7 @@ public sealed interface Address {
     /** The hosts that the server's certificate has to name. */
     default List<String> hosts() {
         return switch (this) {
-            case InCluster(String namespace, String service) -> List.of(service + "." + namespace + ".svc");
+            case InCluster at -> List.of(at.service() + "." + at.namespace() + ".svc");
             case Beside beside -> List.of(beside.host());
         };
     }
@@ -30,12 +34,12 @@ public sealed interface Address {
     default WebhookClientConfig at(String path, String bundle) {
         WebhookClientConfigBuilder config = new WebhookClientConfigBuilder().withCaBundle(bundle);
         return switch (this) {
-            case InCluster(String namespace, String service) ->
+            case InCluster(String namespace, String service, int port, String _) ->
                 config.withNewService()
                         .withNamespace(namespace)
                         .withName(service)
                         .withPath(path)
-                        .withPort(443)
+                        .withPort(port)
                         .endService()
                         .build();
             case Beside(String host, int port) ->

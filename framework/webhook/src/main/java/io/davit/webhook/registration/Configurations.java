@@ -1,7 +1,6 @@
 package io.davit.webhook.registration;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import io.davit.webhook.review.AdmissionWebhook;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.MutatingWebhook;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.MutatingWebhookConfiguration;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.MutatingWebhookConfigurationBuilder;
@@ -9,70 +8,147 @@ import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingWebhoo
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingWebhookConfiguration;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingWebhookConfigurationBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import java.net.HttpURLConnection;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The configurations of admission webhooks in the cluster: one for those that complete objects, one for those that check them. */
-final class Configurations {
+/** The two configurations of an application's admission webhooks in the cluster: the mutating one and the validating one. */
+record Configurations(KubernetesClient client, String name) {
 
     private static final String MANAGER = "davit-webhook";
 
-    private final KubernetesClient client;
-    private final ObjectMapper mapper;
-    private final String name;
-    private final List<AdmissionWebhook> webhooks;
-    private final Address address;
-    private final Scope scope;
+    /** Names the replica that wrote the entries. */
+    private static final String WRITER = "webhook.davit.io/registered-by";
 
-    Configurations(
-            KubernetesClient client,
-            ObjectMapper mapper,
-            String name,
-            List<AdmissionWebhook> webhooks,
-            Address address,
-            Scope scope) {
-        this.client = client;
-        this.mapper = mapper;
-        this.name = name;
-        this.webhooks = webhooks;
-        this.address = address;
-        this.scope = scope;
+    /**
+     * What the cluster has.
+     *
+     * @param complete whether both configurations exist
+     * @param writer the pod that wrote the entries; empty if it was none
+     * @param validating without the entry of a trial
+     */
+    record Present(
+            boolean complete, String writer, List<ValidatingWebhook> mutating, List<ValidatingWebhook> validating) {
+
+        boolean isWithdrawn() {
+            return mutating.isEmpty() && validating.isEmpty();
+        }
+
+        boolean trusts(String bundle) {
+            return Stream.concat(mutating.stream(), validating.stream())
+                    .allMatch(entry -> bundle.equals(entry.getClientConfig().getCaBundle()));
+        }
+
+        boolean has(List<Entry> entries) {
+            return essentials(mutating.stream()).equals(essentials(webhooks(entries, true)))
+                    && essentials(validating.stream()).equals(essentials(webhooks(entries, false)));
+        }
+
+        private static Stream<ValidatingWebhook> webhooks(List<Entry> entries, boolean mutates) {
+            return entries.stream().filter(entry -> entry.mutates() == mutates).map(Entry::webhook);
+        }
+
+        /** Not their selectors: some managed clusters add namespaces to these. */
+        private static Set<List<Object>> essentials(Stream<ValidatingWebhook> entries) {
+            return entries.map(entry -> List.<Object>of(entry.getName(), entry.getFailurePolicy(), entry.getRules()))
+                    .collect(Collectors.toSet());
+        }
     }
 
-    void write(String bundle) {
-        write(
-                webhooks.stream()
-                        .filter(webhook -> !webhook.defaults().isEmpty())
-                        .map(webhook -> Entries.of(webhook, Paths.DEFAULTS, address, scope, bundle))
-                        .map(entry -> mapper.convertValue(entry, MutatingWebhook.class))
-                        .toList(),
-                webhooks.stream()
-                        .map(webhook -> Entries.of(webhook, Paths.CHECK, address, scope, bundle))
-                        .toList());
+    Present read() {
+        MutatingWebhookConfiguration mutating =
+                client.resource(mutating(List.of())).get();
+        ValidatingWebhookConfiguration validating =
+                client.resource(validating(List.of())).get();
+        return new Present(
+                mutating != null && validating != null,
+                validating == null
+                        ? ""
+                        : validating.getMetadata().getAnnotations().getOrDefault(WRITER, ""),
+                mutating == null
+                        ? List.of()
+                        : mutating.getWebhooks().stream()
+                                .map(entry -> converted(entry, ValidatingWebhook.class))
+                                .toList(),
+                validating == null
+                        ? List.of()
+                        : validating.getWebhooks().stream()
+                                .filter(entry -> !entry.getName().equals(Probe.trialOf(name)))
+                                .toList());
     }
 
-    /** Leaves them empty: an installation keeps its objects, and the rights are for these alone. */
+    void write(List<Entry> entries, Address address, String bundle) {
+        apply(
+                mutating(entries.stream()
+                        .filter(Entry::mutates)
+                        .map(entry -> converted(entry.at(address, bundle), MutatingWebhook.class))
+                        .toList()),
+                MANAGER);
+        ValidatingWebhookConfiguration validating = validating(entries.stream()
+                .filter(entry -> !entry.mutates())
+                .map(entry -> entry.at(address, bundle))
+                .toList());
+        if (address instanceof Address.InCluster at) {
+            validating.getMetadata().setAnnotations(Map.of(WRITER, at.pod()));
+        }
+        apply(validating, MANAGER);
+    }
+
+    /** Beside the other entries, which stay. */
+    void writeTrial(List<ValidatingWebhook> entries) {
+        apply(validating(entries), MANAGER + "-trial");
+    }
+
+    /** Removes all entries, whoever has edited them. An installation keeps its objects, and the rights are for these alone. */
     void empty() {
-        write(List.of(), List.of());
+        for (HasMetadata each : List.<HasMetadata>of(mutating(List.of()), validating(List.of()))) {
+            try {
+                client.resource(each).patch(PatchContext.of(PatchType.JSON_MERGE), "{\"webhooks\":null}");
+            } catch (KubernetesClientException e) {
+                if (e.getCode() != HttpURLConnection.HTTP_NOT_FOUND) {
+                    throw e;
+                }
+            }
+        }
     }
 
     void delete() {
-        client.resource(completing(List.of())).delete();
-        client.resource(checking(List.of())).delete();
+        client.resource(mutating(List.of())).delete();
+        client.resource(validating(List.of())).delete();
     }
 
-    private void write(List<MutatingWebhook> completing, List<ValidatingWebhook> checking) {
-        client.resource(completing(completing))
-                .fieldManager(MANAGER)
-                .forceConflicts()
-                .serverSideApply();
-        client.resource(checking(checking))
-                .fieldManager(MANAGER)
-                .forceConflicts()
-                .serverSideApply();
+    void createMissing(Address address) {
+        for (HasMetadata each : List.<HasMetadata>of(mutating(List.of()), validating(List.of()))) {
+            if (client.resource(each).get() == null) {
+                if (address instanceof Address.InCluster) {
+                    InstallationRole.adopt(client, name + "-webhook", each);
+                }
+                client.resource(each).fieldManager(MANAGER + "-owner").serverSideApply();
+            }
+        }
     }
 
-    private MutatingWebhookConfiguration completing(List<MutatingWebhook> entries) {
+    /** With the uid, an object that is deleted meanwhile is not created again. */
+    private <T extends HasMetadata> void apply(T configuration, String manager) {
+        T present = client.resource(configuration).get();
+        if (present == null) {
+            throw new IllegalStateException(configuration.getKind() + " " + name + " was deleted");
+        }
+        configuration.getMetadata().setUid(present.getMetadata().getUid());
+        client.resource(configuration).fieldManager(manager).forceConflicts().serverSideApply();
+    }
+
+    private <T> T converted(Object entry, Class<T> type) {
+        return client.getKubernetesSerialization().convertValue(entry, type);
+    }
+
+    private MutatingWebhookConfiguration mutating(List<MutatingWebhook> entries) {
         return new MutatingWebhookConfigurationBuilder()
                 .withNewMetadata()
                 .withName(name)
@@ -81,30 +157,12 @@ final class Configurations {
                 .build();
     }
 
-    private ValidatingWebhookConfiguration checking(List<ValidatingWebhook> entries) {
+    private ValidatingWebhookConfiguration validating(List<ValidatingWebhook> entries) {
         return new ValidatingWebhookConfigurationBuilder()
                 .withNewMetadata()
                 .withName(name)
                 .endMetadata()
                 .withWebhooks(entries)
                 .build();
-    }
-
-    /**
-     * Whether they are there and trust just these authorities. Which webhooks they name is not compared: during an upgrade the newest replica has said
-     * so, and an older one must not take it back.
-     */
-    boolean trust(String bundle) {
-        MutatingWebhookConfiguration completing =
-                client.resource(completing(List.of())).get();
-        ValidatingWebhookConfiguration checking =
-                client.resource(checking(List.of())).get();
-        if (completing == null || checking == null || (checking.getWebhooks().isEmpty() && !webhooks.isEmpty())) {
-            return false;
-        }
-        return Stream.concat(
-                        completing.getWebhooks().stream().map(MutatingWebhook::getClientConfig),
-                        checking.getWebhooks().stream().map(ValidatingWebhook::getClientConfig))
-                .allMatch(config -> bundle.equals(config.getCaBundle()));
     }
 }

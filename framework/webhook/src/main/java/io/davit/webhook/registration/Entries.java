@@ -2,30 +2,45 @@ package io.davit.webhook.registration;
 
 import io.davit.operator.runtime.match.SelectorText;
 import io.davit.webhook.review.AdmissionWebhook;
+import io.davit.webhook.review.ReviewEndpoint;
 import io.fabric8.kubernetes.api.model.LabelSelector;
-import io.fabric8.kubernetes.api.model.LabelSelectorBuilder;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingWebhook;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingWebhookBuilder;
-import java.util.Map;
+import java.util.List;
 
-/** The entries of configurations. Those that complete objects have the same form as those that check them. */
-final class Entries {
+/** Makes the entries of configurations. */
+public final class Entries {
 
     /** Users wait for it with each write, also while nobody answers. */
-    static final int SECONDS = 3;
+    private static final int SECONDS = 3;
 
-    /** Whoever is deleted can lose its finalizers, whatever is wrong with it and whether or not anybody answers. */
-    private static final String STAYS = "!has(object.metadata.deletionTimestamp)";
-
-    /** Marks the Lease with which a {@link Trial} has the API server ask. */
-    static final String TRIAL = "webhook.davit.io/trial";
+    /** An object that is being deleted can lose its finalizers, whatever is wrong with it and whether or not anybody answers. */
+    private static final String STAYS =
+            "object == null || !has(object.metadata) || !has(object.metadata.deletionTimestamp)";
 
     private Entries() {}
 
-    static ValidatingWebhook of(AdmissionWebhook webhook, String path, Address address, Scope scope, String bundle) {
+    /** Those of {@code @Check} and {@code @Defaults} methods. */
+    public static List<Entry> of(AdmissionWebhook webhook, Scope scope) {
+        ValidatingWebhook entry = scoped(described(webhook), scope);
+        Entry check = new Entry(false, Paths.CHECK + webhook.name(), entry);
+        return webhook.defaults().isEmpty()
+                ? List.of(check)
+                : List.of(new Entry(true, Paths.DEFAULTS + webhook.name(), entry), check);
+    }
+
+    public static List<Entry> of(ReviewEndpoint endpoint, Scope scope) {
+        return endpoint.entries().stream()
+                .map(entry -> new Entry(
+                        endpoint.mutates(), Paths.of(endpoint), scoped(new ValidatingWebhookBuilder(entry), scope)))
+                .toList();
+    }
+
+    private static ValidatingWebhookBuilder described(AdmissionWebhook webhook) {
         String apiVersion = webhook.kind().apiVersion();
         int slash = apiVersion.indexOf('/');
-        return usual(webhook.name(), address, path + webhook.name(), bundle)
+        return new ValidatingWebhookBuilder()
+                .withName(webhook.name())
                 .addNewRule()
                 .withApiGroups(slash < 0 ? "" : apiVersion.substring(0, slash))
                 .withApiVersions(apiVersion.substring(slash + 1))
@@ -33,10 +48,15 @@ final class Entries {
                 .withResources(webhook.kind().plural())
                 .withScope(webhook.kind().namespaced() ? "Namespaced" : "Cluster")
                 .endRule()
+                .withMatchPolicy("Equivalent")
                 .withFailurePolicy(webhook.failurePolicy().name())
-                .withNamespaceSelector(scope.selector())
                 .withObjectSelector(
-                        webhook.selector().isEmpty() ? new LabelSelector() : SelectorText.parse(webhook.selector()))
+                        webhook.selector().isEmpty() ? new LabelSelector() : SelectorText.parse(webhook.selector()));
+    }
+
+    private static ValidatingWebhook scoped(ValidatingWebhookBuilder entry, Scope scope) {
+        return usual(entry)
+                .withNamespaceSelector(scope.selector())
                 .addNewMatchCondition()
                 .withName("is-not-deleted")
                 .withExpression(STAYS)
@@ -44,35 +64,12 @@ final class Entries {
                 .build();
     }
 
-    /**
-     * An entry that concerns nobody: it is for one Lease that is never stored.
-     *
-     * @param label with which the Lease is marked
-     */
-    static ValidatingWebhook trial(String name, String label, Address address, String namespace, String bundle) {
-        return usual("trial." + name + ".davit.io", address, Paths.TRIAL, bundle)
-                .addNewRule()
-                .withApiGroups("coordination.k8s.io")
-                .withApiVersions("v1")
-                .withOperations("CREATE")
-                .withResources("leases")
-                .withScope("Namespaced")
-                .endRule()
-                .withFailurePolicy("Fail")
-                .withNamespaceSelector(Scope.of(namespace))
-                .withObjectSelector(new LabelSelectorBuilder()
-                        .withMatchLabels(Map.of(TRIAL, label))
-                        .build())
-                .build();
+    /** The entry through which a {@link Watchdog} finds out whether anybody answers. */
+    public static Entry probe(String name, String namespace) {
+        return Probe.ofWatchdog(name, namespace).entry();
     }
 
-    private static ValidatingWebhookBuilder usual(String name, Address address, String path, String bundle) {
-        return new ValidatingWebhookBuilder()
-                .withName(name)
-                .withClientConfig(address.at(path, bundle))
-                .withMatchPolicy("Equivalent")
-                .withSideEffects("None")
-                .withTimeoutSeconds(SECONDS)
-                .withAdmissionReviewVersions("v1");
+    static ValidatingWebhookBuilder usual(ValidatingWebhookBuilder entry) {
+        return entry.withSideEffects("None").withTimeoutSeconds(SECONDS).withAdmissionReviewVersions("v1");
     }
 }

@@ -1,5 +1,7 @@
 package io.davit.webhook.registration;
 
+import io.davit.webhook.review.ReviewEndpoint;
+
 /** Where which question is asked. Those of admission end with the webhook's name. */
 public final class Paths {
 
@@ -9,4 +11,8 @@ public final class Paths {
     public static final String TRIAL = "/trial";
 
     private Paths() {}
+
+    public static String of(ReviewEndpoint endpoint) {
+        return (endpoint.mutates() ? DEFAULTS : CHECK) + endpoint.name();
+    }
 }

@@ -2,7 +2,6 @@ package io.davit.webhook.registration;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.davit.pki.Pem;
-import io.davit.webhook.review.AdmissionWebhook;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.NamespacedKubernetesClient;
 import io.fabric8.kubernetes.client.RequestConfig;
@@ -20,11 +19,12 @@ import java.util.Set;
  */
 public final class Registration {
 
-    /** What the webhook of a {@link Trial} refuses its Lease with. */
-    public static final String TRIAL_ANSWER = Trial.ANSWER;
+    /** What the webhook of a {@link Probe} refuses its Lease with. */
+    public static final String TRIAL_ANSWER = Probe.ANSWER;
 
     private final KubernetesClient client;
     private final Address address;
+    private final List<Entry> entries;
     private final Trial trial;
     private final Configurations configurations;
     private final ConvertedKinds converted;
@@ -41,18 +41,18 @@ public final class Registration {
             String name,
             String namespace,
             Address address,
-            Scope scope,
-            List<AdmissionWebhook> webhooks,
+            List<Entry> entries,
             Set<String> definitions) {
         this.client = once(client);
         this.address = address;
-        this.trial = new Trial(this.client, name, namespace, address);
-        this.configurations = new Configurations(this.client, mapper, name, webhooks, address, scope);
+        this.entries = entries;
+        this.configurations = new Configurations(this.client, name);
+        this.trial = new Trial(this.client, configurations, Probe.ofTrial(name, namespace), address);
         this.converted = new ConvertedKinds(this.client, mapper, definitions, address);
     }
 
     /** Whoever asks looks at what goes wrong, and decides whether to try again. Without a cluster, an application still stops at once. */
-    private static KubernetesClient once(KubernetesClient client) {
+    static KubernetesClient once(KubernetesClient client) {
         RequestConfig config =
                 new RequestConfigBuilder().withRequestRetryBackoffLimit(0).build();
         return client.adapt(NamespacedKubernetesClient.class)
@@ -61,42 +61,52 @@ public final class Registration {
     }
 
     /**
-     * Has the API server know the webhooks and trust these authorities. Asked now and then, since others may change or delete what it says.
+     * Has the API server know the webhooks and trust these authorities. Asked now and then, since others may change or delete what it says. Webhooks that
+     * were withdrawn are registered again only after another trial.
      *
      * @throws RuntimeException with the reason when it cannot be told, or does not reach them; then it is as before
      */
     public void keep(List<X509Certificate> authorities) throws InterruptedException {
         String bundle =
                 Base64.getEncoder().encodeToString(Pem.certificates(authorities).getBytes(StandardCharsets.US_ASCII));
-        if (!tried) {
+        Configurations.Present present = configurations.read();
+        if (!present.complete()) {
+            configurations.createMissing(address);
+        }
+        if (!tried || (present.isWithdrawn() && !entries.isEmpty())) {
             trial.run(bundle);
-            configurations.write(bundle);
+            configurations.write(entries, address, bundle);
             converted.write(bundle);
             tried = true;
             return;
         }
-        if (!configurations.trust(bundle)) {
-            configurations.write(bundle);
+        if (!present.trusts(bundle) || (!present.has(entries) && !isAnotherReplica(present.writer()))) {
+            configurations.write(entries, address, bundle);
         }
         if (!converted.trust(bundle)) {
             converted.write(bundle);
         }
     }
 
+    /** During an upgrade the newest replica has written the entries, and an older one must not take them back. */
+    private boolean isAnotherReplica(String pod) {
+        return address instanceof Address.InCluster at
+                && Replicas.others(at, client).contains(pod);
+    }
+
     /**
      * Has the API server ask no more, unless others still answer. It may have been told of some webhooks even if it was never told of all.
      *
-     * @param pod the name of this one
      * @return whether it asks no more
      */
-    public boolean withdraw(String pod) {
+    public boolean withdraw() {
         return switch (address) {
             case Address.Beside ignored -> {
                 configurations.delete();
                 yield true;
             }
             case Address.InCluster at -> {
-                if (Replicas.existBeside(pod, at, client)) {
+                if (!Replicas.others(at, client).isEmpty()) {
                     yield false;
                 }
                 configurations.empty();

@@ -2,16 +2,17 @@ package io.davit.webhook.registration;
 
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointConditions;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Whether others answer at the same Service. */
+/** Who answers at a Service. */
 final class Replicas {
 
     private Replicas() {}
 
-    /** @param pod the name of the one that asks */
-    static boolean existBeside(String pod, Address.InCluster at, KubernetesClient client) {
+    /** The names of the other pods that are ready and stay; an endpoint that is no pod has the empty name. */
+    static Set<String> others(Address.InCluster at, KubernetesClient client) {
         return client
                 .discovery()
                 .v1()
@@ -23,8 +24,11 @@ final class Replicas {
                 .stream()
                 .flatMap(slice -> slice.getEndpoints().stream())
                 .filter(endpoint -> stays(endpoint.getConditions()))
-                .anyMatch(endpoint -> endpoint.getTargetRef() == null
-                        || !Objects.equals(pod, endpoint.getTargetRef().getName()));
+                .map(endpoint -> endpoint.getTargetRef() == null
+                        ? ""
+                        : endpoint.getTargetRef().getName())
+                .filter(pod -> !at.pod().equals(pod))
+                .collect(Collectors.toSet());
     }
 
     /** A Service that publishes addresses early has pods ready to their very end. */

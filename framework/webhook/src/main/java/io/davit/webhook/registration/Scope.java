@@ -27,7 +27,7 @@ public record Scope(Set<String> only, Set<String> never) {
      * Leaves out the system's namespaces and those of the webhooks.
      *
      * @param only empty for all others
-     * @param own the namespaces in which the webhooks run
+     * @param own the namespaces in which the webhooks run, or what they need to start
      */
     public static Scope of(Collection<String> only, Collection<String> own) {
         Set<String> never = new TreeSet<>(SYSTEM);

@@ -5,7 +5,7 @@ public final class BadReview extends RuntimeException {
 
     private static final long serialVersionUID = 1;
 
-    BadReview(String message) {
+    public BadReview(String message) {
         super(message);
     }
 }

@@ -39,6 +39,7 @@ public final class ReviewServer implements AutoCloseable {
     private final Function<Question, Reply> answers;
     private final OpenBytes openBytes;
     private final AtomicInteger open = new AtomicInteger();
+    private volatile boolean leaving;
     private volatile long askedAt = System.nanoTime();
 
     private ReviewServer(
@@ -101,6 +102,10 @@ public final class ReviewServer implements AutoCloseable {
         if (request.method() != HttpMethod.POST) {
             send(request.response(), Reply.text(NOT_ALLOWED, "webhooks are asked with POST"));
             return;
+        }
+        if (leaving) {
+            // The API server keeps using a connection for as long as it is open, wherever the Service leads by now.
+            request.response().putHeader("Connection", "close");
         }
         Buffer body = Buffer.buffer();
         OpenBytes.Share share = openBytes.new Share();
@@ -184,11 +189,12 @@ public final class ReviewServer implements AutoCloseable {
     }
 
     /**
-     * Goes on answering until nobody asks any more, or for some seconds longer than that should take.
+     * Goes on answering until nobody asks any more, or for some seconds longer than that should take. From now on, each answer ends its connection.
      *
      * @param silence how long nobody may have asked anything: API servers hear after a while that somebody else answers
      */
     public void awaitSilence(Duration silence) {
+        leaving = true;
         long began = System.nanoTime();
         long end = began + PATIENCE.plus(silence).toNanos();
         try {

@@ -25,17 +25,20 @@ class ReplicasTest {
 
     private static final ApiServer SERVER = new ApiServer();
     private static final KubernetesClient CLIENT = SERVER.client();
-    private static final Address SERVICE = new Address.InCluster("default", "pages-webhook");
+    private static final Address SERVICE = new Address.InCluster("default", "pages-webhook", 443, "pages-1");
     private static final Scope SCOPE = Scope.of(Set.of(), List.of("default"));
-    private static final List<AdmissionWebhook> WEBHOOKS = List.of(
-            new AdmissionWebhook("pages.pods.core", Kind.of(Pod.class), "", FailurePolicy.Fail, List.of(), List.of()));
+    private static final List<Entry> ENTRIES = Entries.of(
+            new AdmissionWebhook("pages.pods.core", Kind.of(Pod.class), "", FailurePolicy.Fail, List.of(), List.of()),
+            SCOPE);
 
     private final Registration registration =
-            new Registration(CLIENT, SERVER.json().mapper(), "pages", "default", SERVICE, SCOPE, WEBHOOKS, Set.of());
+            new Registration(CLIENT, SERVER.json().mapper(), "pages", "default", SERVICE, ENTRIES, Set.of());
 
     @BeforeEach
     void register() {
-        new Configurations(CLIENT, SERVER.json().mapper(), "pages", WEBHOOKS, SERVICE, SCOPE).write("bm9uZQ==");
+        Configurations configurations = new Configurations(CLIENT, "pages");
+        configurations.createMissing(SERVICE);
+        configurations.write(ENTRIES, SERVICE, "bm9uZQ==");
     }
 
     @AfterAll
@@ -84,7 +87,7 @@ class ReplicasTest {
     @Test
     void leaveItToAnotherThatStays() {
         both(new EndpointConditionsBuilder().withReady(true).build());
-        assertThat(registration.withdraw("pages-1")).isFalse();
+        assertThat(registration.withdraw()).isFalse();
         assertThat(registered()).isEqualTo(1);
     }
 
@@ -94,7 +97,7 @@ class ReplicasTest {
                 .withReady(false)
                 .withTerminating(true)
                 .build());
-        assertThat(registration.withdraw("pages-1")).isTrue();
+        assertThat(registration.withdraw()).isTrue();
         assertThat(registered()).isZero();
     }
 
@@ -104,7 +107,7 @@ class ReplicasTest {
                 .withReady(true)
                 .withTerminating(true)
                 .build());
-        assertThat(registration.withdraw("pages-2")).isTrue();
+        assertThat(registration.withdraw()).isTrue();
         assertThat(registered()).isZero();
     }
 }

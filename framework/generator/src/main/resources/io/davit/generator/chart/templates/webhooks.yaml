@@ -101,7 +101,12 @@ rules:
 - apiGroups: [admissionregistration.k8s.io]
   resources: [mutatingwebhookconfigurations, validatingwebhookconfigurations]
   resourceNames: [{{ $clusterName }}]
-  verbs: [get, patch]
+  verbs: [get, patch, create]
+# A configuration or Secret that somebody deletes is created again with this role as its owner.
+- apiGroups: [rbac.authorization.k8s.io]
+  resources: [clusterroles]
+  resourceNames: [{{ $clusterName }}-webhook]
+  verbs: [get]
 {{- if and $converted .Values.crds.install }}
 # The API server is told where to ask for conversions.
 - apiGroups: [apiextensions.k8s.io]

@@ -1,0 +1,20 @@
+package io.davit.webhook.registration;
+
+import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingWebhook;
+import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingWebhookBuilder;
+
+/**
+ * One webhook of a configuration. Mutating ones have the same form as validating ones.
+ *
+ * @param path at which it is served
+ * @param webhook all but its {@code clientConfig}
+ */
+public record Entry(boolean mutates, String path, ValidatingWebhook webhook) {
+
+    /** @param bundle the authorities to trust, as PEM in base64 */
+    ValidatingWebhook at(Address address, String bundle) {
+        return new ValidatingWebhookBuilder(webhook)
+                .withClientConfig(address.at(path, bundle))
+                .build();
+    }
+}

@@ -1,0 +1,69 @@
+package io.davit.webhook.registration;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Withdraws an application's webhooks when the API server has not reached them for some time. It runs in a process of its own, so it also acts when all
+ * replicas hang or were killed. They register again when they pass a {@link Trial}.
+ *
+ * <p>The application needs {@code davit.webhook.watchdog=true}.
+ */
+public final class Watchdog {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Watchdog.class);
+
+    private final KubernetesClient client;
+    private final Configurations configurations;
+    private final Probe probe;
+    private final Duration patience;
+    private final Clock clock;
+    private @Nullable Instant unansweredSince;
+
+    /**
+     * @param name of the configurations
+     * @param namespace the application's own
+     * @param patience how long nobody may answer
+     */
+    public Watchdog(KubernetesClient client, String name, String namespace, Duration patience, Clock clock) {
+        this.client = Registration.once(client);
+        this.configurations = new Configurations(this.client, name);
+        this.probe = Probe.ofWatchdog(name, namespace);
+        this.patience = patience;
+        this.clock = clock;
+    }
+
+    /** Has the API server send one review, and withdraws the webhooks if that is due. An API server that can't be reached says nothing about them. */
+    public void look() {
+        try {
+            if (probe.send(client) instanceof Probe.Unanswered(String why)) {
+                unanswered(why);
+            } else {
+                unansweredSince = null;
+            }
+        } catch (KubernetesClientException e) {
+            LOG.warn("Cannot find out whether the webhooks answer: {}", e.getMessage());
+        }
+    }
+
+    private void unanswered(String why) {
+        Instant since = Objects.requireNonNullElseGet(unansweredSince, clock::instant);
+        unansweredSince = since;
+        if (!clock.instant().isBefore(since.plus(patience))) {
+            configurations.empty();
+            unansweredSince = null;
+            LOG.warn(
+                    "Withdrew the webhooks of {}, which have not answered since {}: {}",
+                    configurations.name(),
+                    since,
+                    why);
+        }
+    }
+}
