@@ -9,7 +9,7 @@
 
   <artifactId>davit-admission-webhooks</artifactId>
   <name>Davit admission webhooks</name>
-  <description>Ready-made policies, and their verdicts on objects of a cluster or of files.</description>
+  <description>Admission policies for any cluster: as a webhook service, in scans, on files and on audit logs.</description>
 
   <dependencies>
     <dependency>
@@ -24,5 +24,73 @@
       <groupId>io.davit</groupId>
       <artifactId>davit-apiserver</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.davit</groupId>
+      <artifactId>davit-webhook</artifactId>
+    </dependency>
+
+    <!-- The application's alone: health, metrics and reports. The command line needs none of it. -->
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-starter-webflux</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-starter-actuator</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>io.micrometer</groupId>
+      <artifactId>micrometer-registry-prometheus</artifactId>
+      <optional>true</optional>
+    </dependency>
+
+    <dependency>
+      <groupId>io.davit</groupId>
+      <artifactId>davit-generator</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <!-- the test of the chart -->
+    <dependency>
+      <groupId>io.davit</groupId>
+      <artifactId>davit-generator</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <systemPropertyVariables>
+            <davit.version>${project.version}</davit.version>
+          </systemPropertyVariables>
+        </configuration>
+      </plugin>
+      <!-- The application in one jar, beside the library. -->
+      <plugin>
+        <groupId>org.springframework.boot</groupId>
+        <artifactId>spring-boot-maven-plugin</artifactId>
+        <version>${spring-boot.version}</version>
+        <executions>
+          <execution>
+            <goals>
+              <goal>repackage</goal>
+            </goals>
+            <configuration>
+              <classifier>application</classifier>
+              <attach>false</attach>
+              <includeOptional>true</includeOptional>
+              <mainClass>io.davit.admission.application.AdmissionApplication</mainClass>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

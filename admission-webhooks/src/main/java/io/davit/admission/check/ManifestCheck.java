@@ -2,13 +2,18 @@ package io.davit.admission.check;
 
 import io.davit.admission.check.ApiLayer.Answer;
 import io.davit.admission.check.ApiLayer.Resource;
+import io.davit.admission.known.KnownObjects;
+import io.davit.admission.library.ReadyPolicies;
 import io.davit.admission.manifest.Manifest;
-import io.davit.admission.manifest.UnreadableManifestException;
+import io.davit.admission.verdict.Action;
+import io.davit.admission.verdict.PolicyException;
+import io.davit.admission.verdict.PolicyObjects;
 import io.davit.admission.verdict.PolicySet;
-import io.davit.admission.verdict.PresentObject;
+import io.davit.admission.verdict.ReviewedRequest;
 import io.davit.model.GroupVersionKind;
 import io.davit.model.meta.Meta;
-import io.davit.policy.Findings;
+import java.net.HttpURLConnection;
+import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.IdentityHashMap;
@@ -24,7 +29,6 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class ManifestCheck implements AutoCloseable {
 
-    private static final GroupVersionKind NAMESPACE = new GroupVersionKind("", "v1", "Namespace");
     private static final GroupVersionKind DEFINITION =
             new GroupVersionKind("apiextensions.k8s.io", "v1", "CustomResourceDefinition");
 
@@ -34,42 +38,61 @@ public final class ManifestCheck implements AutoCloseable {
      * Checks manifests.
      *
      * @param policies with their bindings and parameters, beside those among the manifests
-     * @throws UnreadableManifestException when one of them is invalid
+     * @throws io.davit.admission.manifest.UnreadableManifestException when one of them is invalid
      */
     public List<Checked> check(Collection<Manifest> policies, Collection<Manifest> manifests) {
         Map<Manifest, Answer> applied = new IdentityHashMap<>();
+        List<Manifest> all = PolicyObjects.allBound(
+                Stream.concat(policies.stream(), manifests.stream()).toList(), Action.Deny);
         manifests.stream().filter(each -> comesFirst(each.kind())).forEach(each -> applied.put(each, apply(each)));
+        List<Manifest> judging = new ArrayList<>();
+        policies.forEach(each -> judging.add(required(each)));
+        // the bindings that were missing
+        all.stream().skip(policies.size() + (long) manifests.size()).forEach(each -> judging.add(added(each)));
         List<Rehearsed> rehearsed = manifests.stream()
                 .map(each ->
                         new Rehearsed(each, Objects.requireNonNullElseGet(applied.get(each), () -> rehearse(each))))
                 .toList();
-        PolicySet set = PolicySet.of(Stream.concat(
-                        policies.stream().map(this::required),
-                        rehearsed.stream()
-                                .map(Rehearsed::answer)
-                                .filter(Answer::isOk)
-                                .map(Answer::body))
-                .toList());
-        return rehearsed.stream()
-                .map(each -> new Checked(each.manifest(), findings(each.manifest(), each.answer(), set)))
+        List<Manifest> accepted = rehearsed.stream()
+                .filter(each -> each.answer().isOk())
+                .map(each -> new Manifest(
+                        each.manifest().file(),
+                        each.manifest().line(),
+                        each.answer().body()))
                 .toList();
+        judging.addAll(accepted);
+        PolicySet set = new PolicySet(judging, ReadyPolicies.JAVA, Clock.systemUTC());
+        KnownObjects known =
+                KnownObjects.of(accepted.stream().map(Manifest::object).toList());
+        return rehearsed.stream()
+                .map(each -> new Checked(each.manifest(), findings(each.manifest(), each.answer(), set, known)))
+                .toList();
+    }
+
+    /** A mutating policy changes objects in the API layer, so its binding has to be there, too. */
+    private Manifest added(Manifest binding) {
+        if (comesFirst(binding.kind())) {
+            apply(binding);
+        }
+        return binding;
     }
 
     private record Rehearsed(Manifest manifest, Answer answer) {}
 
     /** What others need to be checked at all: definitions, their namespaces, and what changes them on their way. */
     private static boolean comesFirst(GroupVersionKind kind) {
-        return kind.equals(DEFINITION) || kind.equals(NAMESPACE) || kind.kind().startsWith("MutatingAdmissionPolicy");
+        return kind.equals(DEFINITION)
+                || kind.equals(KnownObjects.NAMESPACE)
+                || kind.kind().startsWith(PolicyObjects.MUTATING);
     }
 
     /** A policy, binding or parameter with its defaults, which decide what it means. */
-    private ObjectNode required(Manifest policy) {
+    private Manifest required(Manifest policy) {
         Answer answer = comesFirst(policy.kind()) ? apply(policy) : rehearse(policy);
         if (!answer.isOk()) {
-            throw new UnreadableManifestException(
-                    policy.file() + ":" + policy.line(), "is refused: " + answer.message());
+            throw policy.refused(answer.message());
         }
-        return answer.body();
+        return new Manifest(policy.file(), policy.line(), answer.body());
     }
 
     private Answer apply(Manifest manifest) {
@@ -97,6 +120,9 @@ public final class ManifestCheck implements AutoCloseable {
     }
 
     private Answer rehearse(Manifest manifest) {
+        if (manifest.kind().equals(PolicyException.KIND)) {
+            return new Answer(HttpURLConnection.HTTP_OK, manifest.object());
+        }
         Resource resource = api.resource(manifest.kind());
         if (resource == null) {
             return Answer.UNKNOWN_KIND;
@@ -109,7 +135,10 @@ public final class ManifestCheck implements AutoCloseable {
         return home.isOk() ? api.rehearse(resource.path(Meta.of(home.body()).name()), manifest.object()) : home;
     }
 
-    private List<Finding> findings(Manifest manifest, Answer answer, PolicySet policies) {
+    private List<Finding> findings(Manifest manifest, Answer answer, PolicySet policies, KnownObjects known) {
+        if (manifest.kind().equals(PolicyException.KIND)) {
+            return List.of();
+        }
         Resource resource = api.resource(manifest.kind());
         if (resource == null) {
             return List.of(new Finding(
@@ -121,16 +150,15 @@ public final class ManifestCheck implements AutoCloseable {
         if (!answer.isOk()) {
             return List.of(new Finding("", true, answer.message()));
         }
-        String namespace = Meta.of(answer.body()).namespace();
-        Findings found = policies.judge(new PresentObject(
+        ReviewedRequest request = ReviewedRequest.creating(
                 resource.resource(),
-                manifest.kind(),
                 answer.body(),
-                namespace.isEmpty() ? null : api.namespace(namespace).body()));
-        List<Finding> findings = new ArrayList<>();
-        found.refusals().forEach(each -> findings.add(new Finding(each.policy(), true, each.why())));
-        found.warnings().forEach(each -> findings.add(new Finding(each.policy(), false, each.why())));
-        return findings;
+                namespace -> api.namespace(namespace).body());
+        return policies.judge(request, known).stream()
+                .flatMap(result -> result.counting().stream()
+                        .map(each -> new Finding(result.policy(), each.action() == Action.Deny, each.message())))
+                .distinct()
+                .toList();
     }
 
     @Override

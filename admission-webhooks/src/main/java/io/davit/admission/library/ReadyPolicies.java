@@ -3,15 +3,22 @@ package io.davit.admission.library;
 import io.davit.admission.manifest.Manifest;
 import io.davit.admission.manifest.Manifests;
 import io.davit.admission.manifest.UnreadableManifestException;
+import io.davit.admission.verdict.Action;
+import io.davit.admission.verdict.JavaPolicy;
+import io.davit.admission.verdict.PolicyObjects;
 import io.davit.kinds.codec.YamlBody;
-import io.davit.model.json.Json;
 import io.davit.model.meta.Meta;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
@@ -35,11 +42,24 @@ public final class ReadyPolicies {
             "several-replicas",
             "wildcard-rights");
 
+    /** Those in Java. */
+    public static final List<JavaPolicy> JAVA = List.of(new IngressHosts());
+
+    /** The parameter that chooses the release of the Pod Security Standards, such as {@code v1.30}. */
+    public static final String POD_SECURITY_VERSION = "podSecurityVersion";
+
     /** Stricter ones, and those with parameters. */
-    private static final List<String> MORE =
-            List.of("image-digests", "image-registries", "pod-security-restricted", "required-labels");
+    private static final List<String> MORE = List.of(
+            "host-access",
+            "image-digests",
+            "image-registries",
+            "ingress-hosts",
+            "pod-security-restricted",
+            "priority-classes",
+            "required-labels");
 
     private static final List<String> SYSTEM = List.of("kube-system", "kube-public", "kube-node-lease");
+    private static final Pattern VERSION = Pattern.compile("v?1\\.(?<minor>2[5-9]|[3-9]\\d)");
 
     private ReadyPolicies() {}
 
@@ -49,34 +69,82 @@ public final class ReadyPolicies {
 
     /** A policy with its examples, and with parameters that suit these. */
     public static TestedPolicy tested(String name) {
-        List<Manifest> manifests = Stream.concat(bound(name, "Deny").stream(), parameters(name).stream())
+        List<Manifest> manifests = Stream.concat(bound(name, Action.Deny).stream(), parameters(name).stream())
                 .map(object -> new Manifest(name, 1, object))
                 .toList();
         return new TestedPolicy(name, manifests, read(name + "/good.yaml"), read(name + "/bad.yaml"));
     }
 
     /**
-     * A policy with a binding. The namespaces of the system are left out: what it needs to start has to start. Without its parameters a policy does nothing.
+     * Policies with their bindings, and with a ConfigMap for each parameter that has a value. Without its parameter a policy does nothing.
      *
-     * @param action what follows when an object breaks the policy: {@code Deny}, {@code Warn} or {@code Audit}
-     * @throws UnreadableManifestException when there is no such policy
+     * @param actions by the names of the policies
+     * @throws UnreadableManifestException when there is no such policy or parameter
      */
-    public static List<ObjectNode> bound(String name, String action) {
+    public static List<Manifest> chosen(Map<String, Action> actions, Map<String, String> parameters) {
+        refuseUnknown(parameters.keySet());
+        List<Manifest> all = new ArrayList<>();
+        actions.forEach((name, action) -> {
+            List<ObjectNode> objects = new ArrayList<>(bound(name, action));
+            Optional.ofNullable(parameters.get(POD_SECURITY_VERSION))
+                    .ifPresent(version -> setVersion(objects.getFirst(), version));
+            parameter(name).filter(parameters::containsKey).ifPresent(parameter -> {
+                ObjectNode configMap = parameters(name).orElseThrow();
+                configMap.putObject("data").put(parameter, parameters.get(parameter));
+                objects.add(configMap);
+            });
+            objects.forEach(object -> all.add(new Manifest(name, 1, object)));
+        });
+        return all;
+    }
+
+    private static void refuseUnknown(Set<String> parameters) {
+        if (parameters.isEmpty()) {
+            return;
+        }
+        Set<String> known = new TreeSet<>(Set.of(POD_SECURITY_VERSION));
+        names().forEach(name -> parameter(name).ifPresent(known::add));
+        for (String parameter : parameters) {
+            if (!known.contains(parameter)) {
+                throw new UnreadableManifestException(
+                        parameter, "is no parameter of a ready-made policy; these are: " + String.join(", ", known));
+            }
+        }
+    }
+
+    private static void setVersion(ObjectNode policy, String version) {
+        Matcher matcher = VERSION.matcher(version);
+        if (!matcher.matches()) {
+            throw new UnreadableManifestException(
+                    POD_SECURITY_VERSION, "must be a release from v1.25 on, such as v1.30, not '" + version + "'");
+        }
+        for (JsonNode variable : policy.at("/spec/variables")) {
+            if (variable.path("name").asString("").equals("minorVersion")) {
+                ((ObjectNode) variable).put("expression", matcher.group("minor"));
+            }
+        }
+    }
+
+    /** A policy, unless it is in Java, and its binding. The namespaces of the system are left out: what it needs to start has to start. */
+    private static List<ObjectNode> bound(String name, Action action) {
         if (!names().contains(name)) {
             throw new UnreadableManifestException(name, "is no policy: ./davit policy list names those that there are");
+        }
+        if (inJava(name).isPresent()) {
+            return List.of(binding(name, action));
         }
         ObjectNode policy = read(name + "/policy.yaml").getFirst().object();
         complete(policy);
         return List.of(policy, binding(name, action));
     }
 
-    private static ObjectNode binding(String name, String action) {
-        ObjectNode binding = Json.object()
-                .put("apiVersion", "admissionregistration.k8s.io/v1")
-                .put("kind", "ValidatingAdmissionPolicyBinding");
-        binding.putObject("metadata").put("name", name);
-        ObjectNode spec = binding.putObject("spec").put("policyName", name);
-        spec.putArray("validationActions").add(action);
+    private static Optional<JavaPolicy> inJava(String name) {
+        return JAVA.stream().filter(each -> each.name().equals(name)).findFirst();
+    }
+
+    private static ObjectNode binding(String name, Action action) {
+        ObjectNode binding = PolicyObjects.binding(PolicyObjects.VALIDATING, name, action);
+        ObjectNode spec = binding.withObjectProperty("spec");
         ArrayNode system = spec.putObject("matchResources")
                 .putObject("namespaceSelector")
                 .putArray("matchExpressions")
@@ -94,17 +162,26 @@ public final class ReadyPolicies {
         return binding;
     }
 
-    /** The ConfigMap with a policy's parameters, as an example; empty when it takes none. */
-    public static Optional<ObjectNode> parameters(String name) {
+    /** The name of the parameter that a policy needs; empty when it takes none. */
+    public static Optional<String> parameter(String name) {
+        return parameters(name)
+                .map(configMap ->
+                        configMap.path("data").propertyNames().iterator().next());
+    }
+
+    /** The ConfigMap with an example of a policy's parameter. */
+    private static Optional<ObjectNode> parameters(String name) {
         return read(name + "/params.yaml").stream().map(Manifest::object).findFirst();
     }
 
     /** What a policy says it is for. */
     public static String description(String name) {
-        return bound(name, "Deny")
-                .getFirst()
-                .at("/metadata/annotations/kubernetes.io~1description")
-                .asString("");
+        return inJava(name)
+                .map(JavaPolicy::description)
+                .orElseGet(() -> bound(name, Action.Deny)
+                        .getFirst()
+                        .at("/metadata/annotations/kubernetes.io~1description")
+                        .asString(""));
     }
 
     /** A policy that does not say what it matches is about pods, and gets what all of these have in common. */

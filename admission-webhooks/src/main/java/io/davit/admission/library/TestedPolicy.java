@@ -3,6 +3,7 @@ package io.davit.admission.library;
 import io.davit.admission.manifest.Manifest;
 import io.davit.admission.manifest.Manifests;
 import io.davit.admission.manifest.UnreadableManifestException;
+import io.davit.admission.verdict.PolicyObjects;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -20,6 +21,21 @@ import java.util.stream.Stream;
  * @param bad objects that each break one of them at least
  */
 public record TestedPolicy(String name, List<Manifest> manifests, List<Manifest> good, List<Manifest> bad) {
+
+    private static final String GOOD = "good";
+    private static final String BAD = "bad";
+
+    /** The objects of a file, or below a directory without the examples that stand beside policies. */
+    public static List<Manifest> withoutExamples(Path place) {
+        return Manifests.read(place).stream()
+                .filter(each -> !Files.isDirectory(place) || PolicyObjects.contain(each.kind()) || !isExample(each))
+                .toList();
+    }
+
+    private static boolean isExample(Manifest manifest) {
+        String name = Path.of(manifest.file()).getFileName().toString();
+        return name.startsWith(GOOD) || name.startsWith(BAD);
+    }
 
     /**
      * Those below a directory: one for each directory with files whose names begin with {@code good} or {@code bad}. The other files beside these are the
@@ -55,7 +71,7 @@ public record TestedPolicy(String name, List<Manifest> manifests, List<Manifest>
         try (Stream<Path> files = Files.list(directory)) {
             for (Path file : files.filter(Manifests::isManifest).sorted().toList()) {
                 String name = file.getFileName().toString();
-                List<Manifest> into = name.startsWith("good") ? good : name.startsWith("bad") ? bad : manifests;
+                List<Manifest> into = name.startsWith(GOOD) ? good : name.startsWith(BAD) ? bad : manifests;
                 into.addAll(Manifests.read(file.toString(), Files.readAllBytes(file)));
             }
         }

@@ -13,6 +13,10 @@ import tools.jackson.databind.node.ObjectNode;
 public record Manifest(String file, int line, ObjectNode object) {
 
     public GroupVersionKind kind() {
+        return kindOf(object);
+    }
+
+    public static GroupVersionKind kindOf(ObjectNode object) {
         String version = object.path("apiVersion").asString("");
         int slash = version.indexOf('/');
         return new GroupVersionKind(
@@ -21,14 +25,23 @@ public record Manifest(String file, int line, ObjectNode object) {
                 object.path("kind").asString(""));
     }
 
+    /** The failure of a manifest that cannot be used. */
+    public UnreadableManifestException refused(String why) {
+        return new UnreadableManifestException(file + ":" + line, "is refused: " + why);
+    }
+
     /** Such as {@code Deployment web/api}; empty for a file that could not be read. */
     public String title() {
+        return titleOf(object);
+    }
+
+    public static String titleOf(ObjectNode object) {
         if (object.isEmpty()) {
             return "";
         }
         Meta meta = Meta.of(object);
         String name =
                 meta.name().isEmpty() ? object.at("/metadata/generateName").asString("") : meta.name();
-        return kind().kind() + " " + (meta.namespace().isEmpty() ? "" : meta.namespace() + "/") + name;
+        return kindOf(object).kind() + " " + (meta.namespace().isEmpty() ? "" : meta.namespace() + "/") + name;
     }
 }

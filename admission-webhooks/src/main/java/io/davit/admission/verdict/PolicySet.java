@@ -1,69 +1,193 @@
 package io.davit.admission.verdict;
 
-import io.davit.model.GroupVersionKind;
+import io.davit.admission.known.KnownObjects;
+import io.davit.admission.known.KnownParams;
+import io.davit.admission.known.Needed;
+import io.davit.admission.manifest.Manifest;
+import io.davit.model.GroupResource;
+import io.davit.model.meta.Meta;
 import io.davit.policy.Binding;
 import io.davit.policy.BoundPolicy;
-import io.davit.policy.ExemptResources;
-import io.davit.policy.Findings;
 import io.davit.policy.MatchConstraints;
+import io.davit.policy.MutatingPolicy;
+import io.davit.policy.ParamKind;
+import io.davit.policy.ParamReference;
+import io.davit.policy.PoliciesByResource;
+import io.davit.policy.Policy;
 import io.davit.policy.PolicyRequest;
 import io.davit.policy.ValidatingPolicy;
+import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Validating policies with their bindings and parameters. */
+/** Policies with their bindings, exceptions and parameters, compiled. Any number of threads may use it. */
 public final class PolicySet {
 
-    private static final String GROUP = "admissionregistration.k8s.io";
-
-    private final List<BoundPolicy<ValidatingPolicy>> policies;
-    private final GivenParams params;
-
-    private PolicySet(List<BoundPolicy<ValidatingPolicy>> policies, GivenParams params) {
-        this.policies = policies;
-        this.params = params;
-    }
+    private final List<Validator> validators = new ArrayList<>();
+    private final List<BoundPolicy<MutatingPolicy>> mutators;
+    private final PoliciesByResource<Validator> validatorsByResource;
+    private final PoliciesByResource<BoundPolicy<MutatingPolicy>> mutatorsByResource;
+    private final Map<String, List<PolicyException>> exceptions = new HashMap<>();
+    private final KnownObjects given;
+    private final Clock clock;
 
     /**
-     * The policies among some objects. One without a binding is for everything that it matches.
+     * Policies without a binding do nothing.
      *
-     * @param objects policies, bindings, and whatever may be a parameter
+     * @param manifests policies and bindings with their defaults, exceptions, and whatever may be a parameter
+     * @param java the policies in Java that bindings may name
+     * @param clock says which exceptions have ended
+     * @throws io.davit.admission.manifest.UnreadableManifestException when an exception is invalid
      */
-    public static PolicySet of(Collection<ObjectNode> objects) {
-        Map<String, List<Binding>> bindings = new TreeMap<>();
-        objects.stream()
-                .filter(each -> is(each, "ValidatingAdmissionPolicyBinding"))
-                .map(Binding::of)
-                .forEach(each -> bindings.computeIfAbsent(each.policy(), any -> new ArrayList<>())
-                        .add(each));
-        List<BoundPolicy<ValidatingPolicy>> policies = objects.stream()
-                .filter(each -> is(each, "ValidatingAdmissionPolicy"))
-                .map(ValidatingPolicy::of)
-                .map(policy ->
-                        new BoundPolicy<>(policy, bindings.getOrDefault(policy.name(), List.of(everywhere(policy)))))
+    public PolicySet(Collection<Manifest> manifests, Collection<? extends JavaPolicy> java, Clock clock) {
+        List<ObjectNode> objects = manifests.stream().map(Manifest::object).toList();
+        List<BoundPolicy<ValidatingPolicy>> inCel = bound(objects, PolicyObjects.VALIDATING, ValidatingPolicy::of);
+        inCel.forEach(each -> validators.add(new Validator.InCel(each)));
+        Map<String, List<Binding>> bindings = bindings(objects, PolicyObjects.VALIDATING);
+        // A policy in CEL replaces one in Java of its name.
+        inCel.forEach(each -> bindings.remove(each.policy().name()));
+        for (JavaPolicy each : java) {
+            List<Binding> own = bindings.get(each.name());
+            if (own != null) {
+                validators.add(Validator.InJava.of(each, own));
+            }
+        }
+        validators.sort(Comparator.comparing(Validator::name));
+        mutators = bound(objects, PolicyObjects.MUTATING, MutatingPolicy::of);
+        validatorsByResource = new PoliciesByResource<>(validators, Validator::constraints);
+        mutatorsByResource =
+                new PoliciesByResource<>(mutators, each -> each.policy().constraint());
+        manifests.stream()
+                .filter(each -> each.kind().equals(PolicyException.KIND))
+                .map(PolicyException::of)
+                .forEach(exception -> exception
+                        .policies()
+                        .forEach(policy -> exceptions
+                                .computeIfAbsent(policy, any -> new ArrayList<>())
+                                .add(exception)));
+        this.given = KnownObjects.of(objects);
+        this.clock = clock;
+    }
+
+    /** In the order of their names, as an API server evaluates them. */
+    private static <P extends Policy> List<BoundPolicy<P>> bound(
+            List<ObjectNode> objects, String kind, Function<ObjectNode, P> reader) {
+        Map<String, List<Binding>> bindings = bindings(objects, kind);
+        return objects.stream()
+                .filter(each -> PolicyObjects.is(each, kind)
+                        && bindings.containsKey(Meta.of(each).name()))
+                .map(reader)
+                .sorted(Comparator.comparing(Policy::name))
+                .map(policy -> new BoundPolicy<>(policy, bindings.getOrDefault(policy.name(), List.of())))
                 .toList();
-        return new PolicySet(policies, new GivenParams(objects));
     }
 
-    private static Binding everywhere(ValidatingPolicy policy) {
-        return new Binding(policy.name(), policy.name(), MatchConstraints.ANY, null, List.of("Deny"));
+    private static Map<String, List<Binding>> bindings(List<ObjectNode> objects, String kind) {
+        return objects.stream()
+                .filter(each -> PolicyObjects.is(each, kind + PolicyObjects.BINDING))
+                .map(Binding::of)
+                .sorted(Comparator.comparing(Binding::name))
+                .collect(Collectors.groupingBy(Binding::policy, HashMap::new, Collectors.toList()));
     }
 
-    public static boolean isPolicy(GroupVersionKind kind) {
-        return kind.group().equals(GROUP) && kind.kind().startsWith("ValidatingAdmissionPolicy");
+    /** The results of the validating policies that apply to a request, in the order of their names. */
+    public List<Result> judge(PolicyRequest request, KnownObjects known) {
+        return judge(request, known, any -> true);
     }
 
-    private static boolean is(ObjectNode object, String kind) {
-        return object.path("kind").asString("").equals(kind)
-                && object.path("apiVersion").asString("").startsWith(GROUP + "/");
+    /** The same for the policies whose constraints pass a test. */
+    public List<Result> judge(PolicyRequest request, KnownObjects known, Predicate<MatchConstraints> chosen) {
+        KnownParams params = params(known);
+        List<Result> results = new ArrayList<>();
+        for (Validator validator :
+                validatorsByResource.of(request.itself().resource().groupResource())) {
+            long began = System.nanoTime();
+            Validator.Said said = chosen.test(validator.constraints()) ? validator.evaluate(request, params) : null;
+            if (said != null) {
+                results.add(new Result(
+                        validator.name(),
+                        said.violations(),
+                        said.violations().isEmpty() ? "" : exception(validator, request),
+                        said.annotations(),
+                        System.nanoTime() - began));
+            }
+        }
+        return results;
     }
 
-    public Findings judge(PolicyRequest request) {
-        boolean exempt = ExemptResources.contain(request.itself().resource().groupResource());
-        return Findings.of(exempt ? List.of() : policies, request, params);
+    private String exception(Validator validator, PolicyRequest request) {
+        return exceptions.getOrDefault(validator.name(), List.of()).stream()
+                .filter(each -> each.covers(request.namespace(), name(request), clock.instant()))
+                .map(PolicyException::name)
+                .findFirst()
+                .orElse("");
+    }
+
+    /** A request has no name where the API server has generated one. */
+    private static String name(PolicyRequest request) {
+        ObjectNode object = request.object(request.itself());
+        return request.name().isEmpty() && object != null ? Meta.of(object).name() : request.name();
+    }
+
+    /** The mutating policies that may match a write of a resource, in the order in which they change it. */
+    public List<BoundPolicy<MutatingPolicy>> mutators(GroupResource resource) {
+        return mutatorsByResource.of(resource);
+    }
+
+    public KnownParams params(KnownObjects known) {
+        return new KnownParams(given, known);
+    }
+
+    /** What the validating policies match, by their names. */
+    public SortedMap<String, MatchConstraints> validating() {
+        SortedMap<String, MatchConstraints> all = new TreeMap<>();
+        validators.forEach(each -> all.put(each.name(), each.constraints()));
+        return all;
+    }
+
+    /** What the mutating policies match. */
+    public List<MatchConstraints> mutating() {
+        return mutators.stream().map(each -> each.policy().constraint()).toList();
+    }
+
+    public List<PolicyException> exceptions() {
+        return exceptions.values().stream().flatMap(List::stream).distinct().toList();
+    }
+
+    /** What the policies look at in a cluster, beside the object in question. No object is in two of them. */
+    public Set<Needed> needed() {
+        Set<Needed> needed = new LinkedHashSet<>(List.of(new Needed(KnownObjects.NAMESPACE, "")));
+        for (Validator validator : validators) {
+            switch (validator) {
+                case Validator.InCel(BoundPolicy<ValidatingPolicy> bound) -> addParams(bound, needed);
+                case Validator.InJava java -> java.policy().reads().forEach(kind -> needed.add(new Needed(kind, "")));
+            }
+        }
+        mutators.forEach(bound -> addParams(bound, needed));
+        Set<Needed> all = Set.copyOf(needed);
+        needed.removeIf(each -> !each.namespace().isEmpty() && all.contains(new Needed(each.kind(), "")));
+        return needed;
+    }
+
+    private void addParams(BoundPolicy<?> bound, Set<Needed> needed) {
+        ParamKind kind = bound.policy().params();
+        for (Binding binding : bound.bindings()) {
+            ParamReference reference = binding.params();
+            if (kind != null && reference != null && !KnownParams.isGiven(given, kind.kind(), reference)) {
+                needed.add(new Needed(kind.kind(), reference.namespace()));
+            }
+        }
     }
 }

@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.davit.admission.library.ReadyPolicies;
 import io.davit.admission.library.TestedPolicy;
 import io.davit.admission.manifest.Manifest;
+import io.davit.admission.verdict.Action;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
@@ -21,6 +24,13 @@ class ReadyPoliciesTest {
 
     static List<String> names() {
         return ReadyPolicies.names();
+    }
+
+    static List<String> inCel() {
+        return names().stream()
+                .filter(name -> ReadyPolicies.JAVA.stream()
+                        .noneMatch(java -> java.name().equals(name)))
+                .toList();
     }
 
     @AfterAll
@@ -48,7 +58,12 @@ class ReadyPoliciesTest {
         TestedPolicy policy = ReadyPolicies.tested(name);
         long rules =
                 policy.manifests().getFirst().object().at("/spec/validations").size();
-        assertThat(check.check(policy.manifests(), policy.bad()).stream()
+        // Some rules hold only in older versions of the Pod Security Standards.
+        List<Manifest> oldest =
+                ReadyPolicies.chosen(Map.of(name, Action.Deny), Map.of(ReadyPolicies.POD_SECURITY_VERSION, "v1.25"));
+        assertThat(Stream.concat(
+                                check.check(policy.manifests(), policy.bad()).stream(),
+                                check.check(oldest, policy.good()).stream())
                         .flatMap(each -> each.findings().stream())
                         .map(Finding::message)
                         .distinct())
@@ -57,7 +72,7 @@ class ReadyPoliciesTest {
 
     /** The API server itself evaluates them as the check does. */
     @ParameterizedTest
-    @MethodSource("names")
+    @MethodSource("inCel")
     void getTheSameVerdictFromAnApiServer(String name) {
         TestedPolicy policy = ReadyPolicies.tested(name);
         try (ApiLayer api = new ApiLayer()) {

@@ -92,18 +92,6 @@ spec:
 apiVersion: v1
 kind: Pod
 metadata:
-  name: proc-mount
-spec:
-  hostUsers: false
-  containers:
-  - name: main
-    image: registry.example.com/web:1.4
-    securityContext:
-      procMount: Unmasked
----
-apiVersion: v1
-kind: Pod
-metadata:
   name: seccomp
 spec:
   containers:

@@ -46,3 +46,16 @@ spec:
   containers:
   - name: main
     image: registry.example.com/web:1.4
+---
+# Allowed since v1.35.
+apiVersion: v1
+kind: Pod
+metadata:
+  name: proc-mount
+spec:
+  hostUsers: false
+  containers:
+  - name: main
+    image: registry.example.com/web:1.4
+    securityContext:
+      procMount: Unmasked

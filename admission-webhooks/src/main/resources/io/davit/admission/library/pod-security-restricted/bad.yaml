@@ -104,3 +104,15 @@ spec:
     image: registry.example.com/web:1.4
     securityContext:
       allowPrivilegeEscalation: false
+---
+apiVersion: v1
+kind: Pod
+metadata:
+  name: unmasked
+spec:
+  hostUsers: false
+  containers:
+  - name: main
+    image: registry.example.com/web:1.4
+    securityContext:
+      procMount: Unmasked

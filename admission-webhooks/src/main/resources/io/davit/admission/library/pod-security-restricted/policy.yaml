@@ -4,10 +4,14 @@ metadata:
   name: pod-security-restricted
   annotations:
     kubernetes.io/description: >-
-      Pods run with the least privileges (what the Pod Security Standard "restricted" of Kubernetes 1.36 asks for beyond
-      pod-security-baseline).
+      Pods run with the least privileges (what the Pod Security Standard "restricted" asks for beyond pod-security-baseline).
 spec:
   variables:
+  # The release of Kubernetes whose standard holds.
+  - name: minorVersion
+    expression: "36"
+  - name: hasOwnUsers
+    expression: variables.minorVersion >= 35 && !variables.pod.?hostUsers.orValue(true)
   - name: isLinux
     expression: variables.pod.?os.?name.orValue('linux') != 'windows'
   - name: contexts
@@ -22,11 +26,15 @@ spec:
   - expression: "!variables.isLinux || variables.contexts.all(s, !s.?allowPrivilegeEscalation.orValue(true))"
     message: each container must have securityContext.allowPrivilegeEscalation=false
   - expression: >-
-      variables.contexts.all(s, s.?runAsNonRoot.orValue(variables.pod.?securityContext.?runAsNonRoot.orValue(false)))
+      variables.hasOwnUsers || (variables.pod.?securityContext.?runAsNonRoot.orValue(true) &&
+      variables.contexts.all(s, s.?runAsNonRoot.orValue(variables.pod.?securityContext.?runAsNonRoot.orValue(false))))
     message: the pod or each of its containers must have securityContext.runAsNonRoot=true
   - expression: >-
-      variables.pod.?securityContext.?runAsUser.orValue(1) != 0 && variables.contexts.all(s, s.?runAsUser.orValue(1) != 0)
+      variables.hasOwnUsers ||
+      (variables.pod.?securityContext.?runAsUser.orValue(1) != 0 && variables.contexts.all(s, s.?runAsUser.orValue(1) != 0))
     message: securityContext.runAsUser must not be 0
+  - expression: "!variables.hasOwnUsers || variables.contexts.all(s, s.?procMount.orValue('Default') == 'Default')"
+    message: securityContext.procMount must be Default, also with hostUsers=false
   - expression: >-
       !variables.isLinux || variables.contexts.all(s, s.?seccompProfile.?type.orValue(
       variables.pod.?securityContext.?seccompProfile.?type.orValue('')) in ['RuntimeDefault', 'Localhost'])

@@ -1,0 +1,74 @@
+package io.davit.admission.application;
+
+import io.davit.admission.cluster.ClusterReader;
+import io.davit.admission.scan.Reports;
+import io.davit.admission.scan.Scan;
+import io.davit.admission.verdict.PolicySet;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.MultiGauge;
+import io.micrometer.core.instrument.Tags;
+import java.time.Clock;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Scans the cluster now and then, and keeps the last reports in memory. Nothing is written to the cluster. */
+final class BackgroundScan implements Runnable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(BackgroundScan.class);
+
+    private final PolicySet policies;
+    private final ClusterReader cluster;
+    private final Reports.Limits limits;
+    private final Clock clock;
+    private final MultiGauge results;
+    private volatile @Nullable Reports last;
+
+    BackgroundScan(
+            PolicySet policies, ClusterReader cluster, Reports.Limits limits, Clock clock, MeterRegistry meters) {
+        this.policies = policies;
+        this.cluster = cluster;
+        this.limits = limits;
+        this.clock = clock;
+        this.results = MultiGauge.builder("davit.admission.scan.results")
+                .description("Objects of the last scan, by policy and result")
+                .register(meters);
+        Gauge.builder(
+                        "davit.admission.scan.timestamp",
+                        () -> last().map(each -> each.time().getEpochSecond()).orElse(0L))
+                .description("When the last scan began that came to its end")
+                .baseUnit("seconds")
+                .register(meters);
+        Gauge.builder(
+                        "davit.admission.scan.missed.resources",
+                        () -> last().map(each -> each.missed().size()).orElse(0))
+                .description("Resources that the last scan could not list")
+                .register(meters);
+    }
+
+    Optional<Reports> last() {
+        return Optional.ofNullable(last);
+    }
+
+    @Override
+    public void run() {
+        Reports reports = new Reports(limits, clock.instant());
+        Scan.run(policies, cluster, reports);
+        results.register(
+                reports.tallies().entrySet().stream()
+                        .<MultiGauge.Row<?>>map(each -> MultiGauge.Row.of(
+                                Tags.of(
+                                        "policy",
+                                        each.getKey().policy(),
+                                        "result",
+                                        each.getKey().status().name()),
+                                each.getValue()))
+                        .toList(),
+                true);
+        last = reports;
+        reports.missed().forEach((resource, why) -> LOG.warn("The scan has left out {}: {}", resource, why));
+        LOG.info("Scanned {} objects", reports.objects());
+    }
+}

@@ -1,0 +1,104 @@
+package io.davit.admission.application;
+
+import io.davit.admission.library.ReadyPolicies;
+import io.davit.admission.manifest.Manifest;
+import io.davit.admission.manifest.Manifests;
+import io.davit.admission.manifest.UnreadableManifestException;
+import io.davit.admission.verdict.Action;
+import io.davit.admission.verdict.JavaPolicy;
+import io.davit.admission.verdict.PolicyFiles;
+import io.davit.admission.verdict.PolicyObjects;
+import io.davit.admission.verdict.PolicySet;
+import io.davit.operator.runtime.boot.StartFailure;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Reads the policies that the properties name. Any mistake stops the start, so that an upgrade leaves the replicas before it running. */
+final class ConfiguredPolicies {
+
+    private ConfiguredPolicies() {}
+
+    /** @param beans policies in Java beside the ready-made ones; one without a binding is bound with the usual action */
+    static PolicySet read(AdmissionProperties properties, List<JavaPolicy> beans, Clock clock) {
+        try {
+            List<Manifest> manifests =
+                    new ArrayList<>(ReadyPolicies.chosen(ready(properties), properties.parameters()));
+            if (properties.directory() != null) {
+                manifests.addAll(files(properties.directory()));
+            }
+            for (JavaPolicy bean : beans) {
+                if (manifests.stream()
+                        .noneMatch(each -> each.object()
+                                .at("/spec/policyName")
+                                .asString("")
+                                .equals(bean.name()))) {
+                    manifests.add(new Manifest(
+                            bean.name(),
+                            1,
+                            PolicyObjects.binding(PolicyObjects.VALIDATING, bean.name(), properties.action())));
+                }
+            }
+            List<JavaPolicy> java =
+                    Stream.concat(ReadyPolicies.JAVA.stream(), beans.stream()).toList();
+            return new PolicySet(
+                    PolicyFiles.validated(PolicyObjects.allBound(manifests, properties.action()), java), java, clock);
+        } catch (UnreadableManifestException e) {
+            throw new StartFailure(
+                    String.valueOf(e.getMessage()),
+                    "Correct the policies; ./davit policy check tells their mistakes without a cluster.");
+        }
+    }
+
+    private static Map<String, Action> ready(AdmissionProperties properties) {
+        Map<String, Action> actions = new TreeMap<>();
+        properties.ready().forEach((name, value) -> {
+            if (value.equals("false")) {
+                return;
+            }
+            actions.put(name, value.equals("true") ? properties.action() : action(name, value));
+            ReadyPolicies.parameter(name)
+                    .filter(parameter -> !properties.parameters().containsKey(parameter))
+                    .ifPresent(parameter -> {
+                        throw new UnreadableManifestException(name, "needs the parameter " + parameter);
+                    });
+        });
+        return actions;
+    }
+
+    private static Action action(String policy, String value) {
+        return Stream.of(Action.values())
+                .filter(each -> each.name().equalsIgnoreCase(value))
+                .findFirst()
+                .orElseThrow(() -> new UnreadableManifestException(
+                        policy, "must be true, false, Deny, Warn or Audit, not '" + value + "'"));
+    }
+
+    /** Each file of a mounted ConfigMap, whatever its name ends with; the kubelet's own entries begin with dots. */
+    private static List<Manifest> files(Path directory) {
+        try (Stream<Path> files = Files.list(directory)) {
+            return files.filter(file -> Files.isRegularFile(file)
+                            && !file.getFileName().toString().startsWith("."))
+                    .sorted()
+                    .flatMap(file -> required(file).stream())
+                    .toList();
+        } catch (IOException e) {
+            throw new UnreadableManifestException(directory.toString(), "is no directory that can be read");
+        }
+    }
+
+    private static List<Manifest> required(Path file) {
+        List<Manifest> found = Manifests.read(file);
+        if (found.isEmpty()) {
+            throw new UnreadableManifestException(
+                    file.toString(), "holds no manifests: nothing there has apiVersion and kind");
+        }
+        return found;
+    }
+}

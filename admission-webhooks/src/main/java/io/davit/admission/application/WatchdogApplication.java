@@ -1,0 +1,40 @@
+package io.davit.admission.application;
+
+import io.davit.operator.runtime.boot.OperatorAutoConfiguration;
+import io.davit.operator.runtime.boot.StartFailure;
+import io.davit.webhook.boot.WebhookProperties;
+import io.davit.webhook.registration.Watchdog;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.time.Clock;
+import java.util.Objects;
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.annotation.Bean;
+
+/** Withdraws the service's webhooks when nobody answers them. It has no server, and reads no policy. */
+@ImportAutoConfiguration(OperatorAutoConfiguration.class)
+@EnableConfigurationProperties({AdmissionProperties.class, WebhookProperties.class})
+final class WatchdogApplication {
+
+    static SpringApplicationBuilder builder() {
+        return new SpringApplicationBuilder(WatchdogApplication.class)
+                .web(WebApplicationType.NONE)
+                .properties(AdmissionApplication.NAME, "spring.main.banner-mode=off");
+    }
+
+    @Bean
+    Repeated watchdog(KubernetesClient client, WebhookProperties webhooks, AdmissionProperties properties) {
+        if (webhooks.name() == null) {
+            throw new StartFailure("The watchdog does not know which webhooks to watch.", "Set davit.webhook.name.");
+        }
+        Watchdog watchdog = new Watchdog(
+                client,
+                webhooks.name(),
+                Objects.requireNonNullElse(client.getNamespace(), "default"),
+                properties.watchdog().patience(),
+                Clock.systemUTC());
+        return new Repeated("watchdog", properties.watchdog().interval(), watchdog::look);
+    }
+}

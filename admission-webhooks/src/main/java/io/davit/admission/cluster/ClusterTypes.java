@@ -1,0 +1,74 @@
+package io.davit.admission.cluster;
+
+import io.davit.admission.mutation.Mutations;
+import io.davit.kinds.codec.KindCodec;
+import io.davit.kinds.type.BuiltInSchemas;
+import io.davit.model.GroupVersionKind;
+import io.davit.model.GroupVersionResource;
+import io.davit.patch.typed.Type;
+import io.davit.policy.MatchedVersion;
+import io.davit.schema.Schema;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The schemas of built-in kinds, and those of a cluster's definitions as they were at most a minute ago. */
+public final class ClusterTypes implements Mutations.Types {
+
+    private static final Duration KEPT = Duration.ofMinutes(1);
+    private static final Schema METADATA =
+            Objects.requireNonNull(BuiltInSchemas.of(new GroupVersionKind("meta.k8s.io", "v1", "PartialObjectMetadata"))
+                    .property("metadata"));
+
+    private final ClusterReader cluster;
+    private final Clock clock;
+    private final Map<GroupVersionResource, Read> read = new ConcurrentHashMap<>();
+
+    private record Read(Type type, Instant at) {}
+
+    public ClusterTypes(ClusterReader cluster, Clock clock) {
+        this.cluster = cluster;
+        this.clock = clock;
+    }
+
+    @Override
+    public Optional<Type> of(MatchedVersion version) {
+        if (KindCodec.of(version.kind()) != null) {
+            return Optional.of(Type.builtIn(BuiltInSchemas.of(version.kind())));
+        }
+        Read known = read.get(version.resource());
+        if (known != null && known.at().plus(KEPT).isAfter(clock.instant())) {
+            return Optional.of(known.type());
+        }
+        Optional<Type> type = defined(version.resource());
+        type.ifPresent(found -> read.put(version.resource(), new Read(found, clock.instant())));
+        return type;
+    }
+
+    private Optional<Type> defined(GroupVersionResource resource) {
+        String name = URLEncoder.encode(resource.resource() + "." + resource.group(), StandardCharsets.UTF_8);
+        try {
+            return cluster.get("/apis/apiextensions.k8s.io/v1/customresourcedefinitions/" + name)
+                    .at("/spec/versions")
+                    .valueStream()
+                    .filter(each -> each.path("name").asString("").equals(resource.version()))
+                    .map(each -> each.at("/schema/openAPIV3Schema"))
+                    .filter(JsonNode::isObject)
+                    .map(schema -> Type.custom(Schema.read((ObjectNode) schema), METADATA, false))
+                    .findFirst();
+        } catch (ClusterReader.Refused e) {
+            if (e.isNotFound()) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
+}

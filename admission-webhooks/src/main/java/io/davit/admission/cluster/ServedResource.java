@@ -1,0 +1,68 @@
+package io.davit.admission.cluster;
+
+import io.davit.model.GroupVersion;
+import io.davit.model.GroupVersionKind;
+import io.davit.model.GroupVersionResource;
+import java.net.HttpURLConnection;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** One version of a resource whose objects can be listed. */
+public record ServedResource(GroupVersionResource resource, GroupVersionKind kind, boolean namespaced) {
+
+    private static final String DISCOVERY = "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList";
+
+    /** All that a cluster has; of each group the preferred version first. */
+    public static List<ServedResource> discover(ClusterReader cluster) {
+        List<ServedResource> all = new ArrayList<>();
+        for (String root : List.of("/api", "/apis")) {
+            ObjectNode groups = cluster.get(root, DISCOVERY);
+            if (!groups.path("kind").asString("").equals("APIGroupDiscoveryList")) {
+                throw new ClusterReader.Refused(
+                        HttpURLConnection.HTTP_NOT_ACCEPTABLE,
+                        "the cluster has no aggregated discovery: Kubernetes 1.30 or later is needed");
+            }
+            for (JsonNode group : groups.path("items")) {
+                for (JsonNode version : group.path("versions")) {
+                    GroupVersion in = new GroupVersion(
+                            group.at("/metadata/name").asString(""),
+                            version.path("version").asString(""));
+                    version.path("resources")
+                            .valueStream()
+                            .filter(each -> each.path("verbs")
+                                    .valueStream()
+                                    .anyMatch(verb -> verb.asString("").equals("list")))
+                            .forEach(each -> all.add(new ServedResource(
+                                    in.resource(each.path("resource").asString("")),
+                                    in.kind(each.at("/responseKind/kind").asString("")),
+                                    each.path("scope").asString("").equals("Namespaced"))));
+                }
+            }
+        }
+        return all;
+    }
+
+    public static Optional<ServedResource> of(GroupVersionKind kind, List<ServedResource> among) {
+        return among.stream().filter(each -> each.kind().equals(kind)).findFirst();
+    }
+
+    /** @param namespace empty for all */
+    public String path(String namespace) {
+        return (resource.group().isEmpty() ? "/api/" : "/apis/")
+                + resource.groupVersion()
+                + (namespaced && !namespace.isEmpty()
+                        ? "/namespaces/" + URLEncoder.encode(namespace, StandardCharsets.UTF_8)
+                        : "")
+                + "/" + resource.resource();
+    }
+
+    /** The items of a list of a built-in kind don't say what they are. */
+    ObjectNode typed(ObjectNode item) {
+        return item.put("apiVersion", kind.apiVersion()).put("kind", kind.kind());
+    }
+}

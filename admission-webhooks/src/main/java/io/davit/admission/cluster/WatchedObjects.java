@@ -1,0 +1,144 @@
+package io.davit.admission.cluster;
+
+import io.davit.admission.known.KnownObjects;
+import io.davit.admission.known.Needed;
+import io.davit.model.GroupResource;
+import io.davit.model.error.ApiException;
+import io.davit.model.json.Json;
+import io.davit.model.name.Names;
+import io.davit.operator.RbacRule;
+import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.runtime.watch.Reflector;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Keeps the objects that policies look at up to date by watches, so that a review needs no request. */
+@RbacRule(
+        resources = "namespaces",
+        verbs = {"get", "list", "watch"})
+public final class WatchedObjects implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(WatchedObjects.class);
+    private static final Duration FIRST_LIST = Duration.ofMinutes(2);
+
+    private final ApiClient api;
+    private final ClusterReader cluster;
+    private final KnownObjects known = new KnownObjects();
+    private final Set<Needed> unserved;
+    private final List<Reflector<GenericKubernetesResource>> watches = new ArrayList<>();
+
+    public WatchedObjects(ApiClient api, Set<Needed> needed) {
+        this.api = api;
+        this.cluster = reader(api);
+        this.unserved = new LinkedHashSet<>(needed);
+    }
+
+    public static ClusterReader reader(ApiClient api) {
+        return (path, accept) -> {
+            try {
+                return Json.parseObject(api.readBytes(path, accept));
+            } catch (KubernetesClientException e) {
+                throw new ClusterReader.Refused(e.getCode(), String.valueOf(e.getMessage()));
+            }
+        };
+    }
+
+    public KnownObjects known() {
+        return known;
+    }
+
+    /**
+     * Starts the watches that are missing, and returns when they have all objects. A kind that the cluster does not serve has no objects until a later call
+     * finds it.
+     *
+     * @throws ClusterReader.Refused when the cluster can't be reached, or a right is missing
+     */
+    public synchronized void start() {
+        if (unserved.isEmpty()) {
+            return;
+        }
+        List<ServedResource> served = ServedResource.discover(cluster);
+        for (Needed needed : List.copyOf(unserved)) {
+            ServedResource.of(needed.kind(), served)
+                    .ifPresentOrElse(
+                            resource -> {
+                                watch(resource, needed.namespace());
+                                unserved.remove(needed);
+                            },
+                            () -> LOG.warn(
+                                    "Policies find no parameters of {}, which the cluster does not serve",
+                                    needed.kind()));
+        }
+    }
+
+    private void watch(ServedResource resource, String namespace) {
+        // A reflector would try for ever: a missing right is told at once.
+        cluster.get(resource.path(namespace) + "?limit=1");
+        Reflector<GenericKubernetesResource> watch = new Reflector<>(
+                api,
+                resource.path(namespace),
+                GenericKubernetesResource.class,
+                WatchedObjects::withoutManagedFields,
+                change -> {
+                    ObjectNode object = resource.typed(Json.parseObject(
+                            api.tree(change.object()).toString().getBytes(StandardCharsets.UTF_8)));
+                    if (change.after() == null) {
+                        known.remove(object);
+                    } else {
+                        known.put(object);
+                    }
+                });
+        try {
+            watch.start().orTimeout(FIRST_LIST.toSeconds(), TimeUnit.SECONDS).join();
+            watches.add(watch);
+        } catch (CompletionException e) {
+            watch.close();
+            throw new ClusterReader.Refused(0, resource.path(namespace) + " cannot be watched: " + watch.problem());
+        }
+    }
+
+    private static GenericKubernetesResource withoutManagedFields(GenericKubernetesResource object) {
+        object.getMetadata().setManagedFields(null);
+        return object;
+    }
+
+    /**
+     * A namespace; one that is too new for the watch is read from the API server.
+     *
+     * @throws ApiException when there is none of this name
+     */
+    public ObjectNode namespace(String name) {
+        ObjectNode watched = known.get(KnownObjects.NAMESPACE, "", name);
+        if (watched != null) {
+            return watched;
+        }
+        if (!Names.dns1123Label(name).isEmpty()) {
+            throw notFound(name);
+        }
+        try {
+            return cluster.get("/api/v1/namespaces/" + name);
+        } catch (ClusterReader.Refused e) {
+            throw e.isNotFound() ? notFound(name) : e;
+        }
+    }
+
+    private static ApiException notFound(String namespace) {
+        return ApiException.notFound(new GroupResource("", "namespaces"), namespace);
+    }
+
+    @Override
+    public synchronized void close() {
+        watches.forEach(Reflector::close);
+    }
+}

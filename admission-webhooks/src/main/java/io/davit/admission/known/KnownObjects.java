@@ -1,0 +1,127 @@
+package io.davit.admission.known;
+
+import io.davit.admission.manifest.Manifest;
+import io.davit.model.GroupVersionKind;
+import io.davit.model.json.Json;
+import io.davit.model.meta.Meta;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Objects by kind, namespace and name. Any number of threads may use it; nobody may change the objects. */
+public final class KnownObjects {
+
+    public static final GroupVersionKind NAMESPACE = new GroupVersionKind("", "v1", "Namespace");
+
+    private final Map<GroupVersionKind, OfKind> kinds = new ConcurrentHashMap<>();
+
+    /**
+     * A way to find the objects of a kind. Keep it in a constant: it is built at its first use.
+     *
+     * @param keys under which an object is found
+     */
+    public record Index(GroupVersionKind kind, Function<ObjectNode, Set<String>> keys) {}
+
+    public static KnownObjects of(Collection<ObjectNode> objects) {
+        KnownObjects known = new KnownObjects();
+        objects.forEach(known::put);
+        return known;
+    }
+
+    /** @param object with {@code apiVersion} and {@code kind} */
+    public void put(ObjectNode object) {
+        kind(Manifest.kindOf(object)).replace(key(object), object);
+    }
+
+    public void remove(ObjectNode object) {
+        kind(Manifest.kindOf(object)).replace(key(object), null);
+    }
+
+    /** @param namespace empty for an object that is in none */
+    public @Nullable ObjectNode get(GroupVersionKind kind, String namespace, String name) {
+        return kind(kind).objects.get(namespace + "/" + name);
+    }
+
+    /** In the order of their names. */
+    public Collection<ObjectNode> in(GroupVersionKind kind, String namespace) {
+        // '0' follows '/'
+        return kind(kind).objects.subMap(namespace + "/", namespace + "0").values();
+    }
+
+    /** Any object of the kind. */
+    Optional<ObjectNode> any(GroupVersionKind kind) {
+        return Optional.ofNullable(kind(kind).objects.firstEntry()).map(Map.Entry::getValue);
+    }
+
+    public List<ObjectNode> find(Index index, String key) {
+        return kind(index.kind()).find(index, key);
+    }
+
+    /** The namespace; one that is not known has no other label than that of its name. */
+    public ObjectNode namespace(String name) {
+        ObjectNode known = get(NAMESPACE, "", name);
+        if (known != null) {
+            return known;
+        }
+        ObjectNode assumed = Json.object().put("apiVersion", "v1").put("kind", "Namespace");
+        assumed.putObject("metadata").put("name", name).putObject("labels").put("kubernetes.io/metadata.name", name);
+        return assumed;
+    }
+
+    private OfKind kind(GroupVersionKind kind) {
+        return kinds.computeIfAbsent(kind, any -> new OfKind());
+    }
+
+    private static String key(ObjectNode object) {
+        return Meta.of(object).namespace() + "/" + Meta.of(object).name();
+    }
+
+    private static final class OfKind {
+
+        private final ConcurrentSkipListMap<String, ObjectNode> objects = new ConcurrentSkipListMap<>();
+        private final Map<Index, Map<String, Set<String>>> indexes = new HashMap<>();
+
+        synchronized void replace(String key, @Nullable ObjectNode object) {
+            ObjectNode before = object == null ? objects.remove(key) : objects.put(key, object);
+            indexes.forEach((index, entries) -> {
+                if (before != null) {
+                    index.keys()
+                            .apply(before)
+                            .forEach(each -> entries.computeIfPresent(
+                                    each, (any, keys) -> keys.remove(key) && keys.isEmpty() ? null : keys));
+                }
+                if (object != null) {
+                    add(index, entries, key, object);
+                }
+            });
+        }
+
+        synchronized List<ObjectNode> find(Index index, String key) {
+            return indexes.computeIfAbsent(index, this::build).getOrDefault(key, Set.of()).stream()
+                    .map(objects::get)
+                    .toList();
+        }
+
+        private Map<String, Set<String>> build(Index index) {
+            Map<String, Set<String>> entries = new HashMap<>();
+            objects.forEach((key, object) -> add(index, entries, key, object));
+            return entries;
+        }
+
+        private static void add(Index index, Map<String, Set<String>> entries, String key, ObjectNode object) {
+            index.keys()
+                    .apply(object)
+                    .forEach(each -> entries.computeIfAbsent(each, any -> new TreeSet<>())
+                            .add(key));
+        }
+    }
+}

@@ -1,0 +1,61 @@
+package io.davit.admission.library;
+
+import io.davit.admission.known.KnownObjects;
+import io.davit.admission.verdict.JavaPolicy;
+import io.davit.model.GroupVersionKind;
+import io.davit.model.GroupVersionResource;
+import io.davit.model.meta.Meta;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Keeps one namespace from taking the traffic of another. CEL can't say this: a policy sees no objects of other namespaces. */
+final class IngressHosts implements JavaPolicy {
+
+    private static final GroupVersionKind INGRESS = new GroupVersionKind("networking.k8s.io", "v1", "Ingress");
+    private static final KnownObjects.Index BY_HOST = new KnownObjects.Index(INGRESS, IngressHosts::hosts);
+
+    @Override
+    public String name() {
+        return "ingress-hosts";
+    }
+
+    @Override
+    public String description() {
+        return "Each host belongs to the Ingresses of one namespace. In Java, so it cannot be exported.";
+    }
+
+    @Override
+    public GroupVersionResource resource() {
+        return INGRESS.groupVersion().resource("ingresses");
+    }
+
+    @Override
+    public Set<GroupVersionKind> reads() {
+        return Set.of(INGRESS);
+    }
+
+    /** The message does not name the other namespace: the user may have no right to know it. */
+    @Override
+    public List<String> violations(ObjectNode ingress, @Nullable ObjectNode old, KnownObjects known) {
+        Set<String> before = old == null ? Set.of() : hosts(old);
+        String namespace = Meta.of(ingress).namespace();
+        return hosts(ingress).stream()
+                .filter(host -> !before.contains(host))
+                .filter(host -> known.find(BY_HOST, host).stream()
+                        .anyMatch(other -> !Meta.of(other).namespace().equals(namespace)))
+                .map(host -> "the host " + host + " is taken by an Ingress in another namespace")
+                .toList();
+    }
+
+    private static Set<String> hosts(ObjectNode ingress) {
+        return ingress.at("/spec/rules")
+                .valueStream()
+                .map(rule -> rule.path("host").asString(""))
+                .filter(host -> !host.isEmpty())
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+}

@@ -1,0 +1,140 @@
+package io.davit.admission.mutation;
+
+import io.davit.admission.builtin.BuiltIn;
+import io.davit.admission.known.KnownObjects;
+import io.davit.admission.verdict.Action;
+import io.davit.admission.verdict.PolicySet;
+import io.davit.admission.verdict.Result;
+import io.davit.admission.verdict.ReviewedRequest;
+import io.davit.model.GroupVersionKind;
+import io.davit.model.error.ApiException;
+import io.davit.model.error.Reason;
+import io.davit.patch.JsonPatch;
+import io.davit.patch.typed.Type;
+import io.davit.policy.BoundPolicy;
+import io.davit.policy.Conditions;
+import io.davit.policy.Invocation;
+import io.davit.policy.MatchedVersion;
+import io.davit.policy.Merging;
+import io.davit.policy.MutatingPolicy;
+import io.davit.policy.MutatingPolicy.Mutation;
+import io.davit.policy.MutationException;
+import io.davit.policy.MutationValues;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Lets the mutating policies change the object of one request, in the order and with the second round that an API server has.
+ *
+ * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/mutating-admission-policy/">Mutating Admission Policy</a>
+ */
+public final class Mutations {
+
+    private final ReviewedRequest request;
+    private final Types types;
+    private final List<Result> results = new ArrayList<>();
+
+    /** The schemas by which apply configurations are merged. */
+    public interface Types {
+
+        Optional<Type> of(MatchedVersion version);
+    }
+
+    private Mutations(ReviewedRequest request, Types types) {
+        this.request = request;
+        this.types = types;
+    }
+
+    /** Changes the request's object. A result has a violation where its policy has failed, and does not ignore that. */
+    public static List<Result> apply(PolicySet policies, ReviewedRequest request, KnownObjects known, Types types) {
+        if (request.object(request.sent()) == null) {
+            return List.of();
+        }
+        List<BoundPolicy<MutatingPolicy>> bound =
+                policies.mutators(request.itself().resource().groupResource()).stream()
+                        .filter(each -> request.isFor(each.policy().constraint()))
+                        .toList();
+        Mutations mutations = new Mutations(request, types);
+        List<Invocation.Ready<MutatingPolicy>> again = new ArrayList<>();
+        for (Invocation<MutatingPolicy> each : Invocation.all(bound, request, policies.params(known))) {
+            switch (each) {
+                case Invocation.Impossible<MutatingPolicy> impossible ->
+                    mutations.record(impossible.policy(), List.of(impossible.why()), System.nanoTime());
+                case Invocation.Ready<MutatingPolicy> ready -> {
+                    if (mutations.invoke(ready) && ready.policy().reinvoked()) {
+                        again.add(ready);
+                    }
+                }
+            }
+        }
+        again.forEach(mutations::invoke);
+        return mutations.results;
+    }
+
+    /** Answers whether the policy's match conditions hold. */
+    private boolean invoke(Invocation.Ready<MutatingPolicy> invocation) {
+        long began = System.nanoTime();
+        Conditions conditions = invocation.conditions(request);
+        if (conditions instanceof Conditions.Fail(String why)) {
+            record(invocation.policy(), List.of(why), began);
+        }
+        if (!(conditions instanceof Conditions.Hold)) {
+            return false;
+        }
+        List<String> failures = new ArrayList<>();
+        for (Mutation mutation : invocation.policy().mutations()) {
+            try {
+                request.replace(withDefaults(changed(mutation, invocation)));
+            } catch (MutationException e) {
+                failures.add(e.why());
+            }
+        }
+        record(invocation.policy(), failures, began);
+        return true;
+    }
+
+    private ObjectNode changed(Mutation mutation, Invocation.Ready<MutatingPolicy> invocation)
+            throws MutationException {
+        ObjectNode object = Objects.requireNonNull(request.object(invocation.as()));
+        return switch (mutation) {
+            case Mutation.Apply apply -> {
+                ObjectNode configuration = MutationValues.configuration(apply, invocation, request);
+                GroupVersionKind kind = invocation.as().kind();
+                Type type = types.of(invocation.as()).orElseThrow(() -> Merging.unknownType(kind));
+                yield Merging.merge(type, kind, object, configuration);
+            }
+            case Mutation.Patch patch ->
+                switch (JsonPatch.of(MutationValues.operations(patch, invocation, request))
+                        .tryOn(object)) {
+                    case JsonPatch.Result.Patched(ObjectNode patched) -> patched;
+                    // a test that fails means that the patch is not for this object
+                    case JsonPatch.Result.TestFailed _ -> object;
+                    case JsonPatch.Result.Unfit(String why) -> throw new MutationException("JSON Patch: " + why);
+                };
+        };
+    }
+
+    /** Later policies see the defaults of what earlier ones have added. */
+    private ObjectNode withDefaults(ObjectNode object) throws MutationException {
+        try {
+            return BuiltIn.of(request.sent().kind())
+                    .map(kind -> kind.withDefaults(object))
+                    .orElse(object);
+        } catch (ApiException e) {
+            throw new MutationException(e.message());
+        }
+    }
+
+    private void record(MutatingPolicy policy, List<String> failures, long began) {
+        List<Result.Violation> violations = policy.ignoresFailures()
+                ? List.of()
+                : failures.stream()
+                        .map(why -> new Result.Violation(Action.Deny, why, Reason.INVALID))
+                        .toList();
+        results.add(new Result(policy.name(), violations, "", Map.of(), System.nanoTime() - began));
+    }
+}

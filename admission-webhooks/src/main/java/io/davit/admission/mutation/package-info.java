@@ -1,0 +1,5 @@
+/** Changes objects as mutating policies say, outside an API server. */
+@NullMarked
+package io.davit.admission.mutation;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,188 @@
+package io.davit.admission.replay;
+
+import io.davit.admission.builtin.BuiltIn;
+import io.davit.admission.known.KnownObjects;
+import io.davit.admission.known.Needed;
+import io.davit.admission.manifest.Manifest;
+import io.davit.admission.verdict.NoRights;
+import io.davit.admission.verdict.PolicySet;
+import io.davit.admission.verdict.Result;
+import io.davit.admission.verdict.ReviewedRequest;
+import io.davit.model.GroupVersionKind;
+import io.davit.model.GroupVersionResource;
+import io.davit.model.error.ApiException;
+import io.davit.model.meta.Meta;
+import io.davit.policy.MatchConstraints;
+import io.davit.policy.PoliciesByResource;
+import java.net.HttpURLConnection;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Judges the writes of an audit log once more. Give it the events in the order of their time.
+ *
+ * <p>A log has no earlier states. That of an update is the object's last write in the log; where there is none, the update is judged as a creation.
+ */
+public final class Replay {
+
+    /** The fields of an event that it reads. */
+    public static final Set<String> FIELDS = Set.of(
+            "stage",
+            "verb",
+            "requestURI",
+            "stageTimestamp",
+            "user",
+            "impersonatedUser",
+            "objectRef",
+            "responseStatus",
+            "requestObject",
+            "responseObject");
+
+    private static final Map<String, String> OPERATIONS =
+            Map.of("create", "CREATE", "update", "UPDATE", "patch", "UPDATE", "delete", "DELETE");
+
+    private final PolicySet policies;
+    private final PoliciesByResource<MatchConstraints> matching;
+    private final Set<GroupVersionKind> looked;
+    private final Instant since;
+    private final KnownObjects known = new KnownObjects();
+    private final LastStates states = new LastStates();
+    private final Refusals refusals;
+
+    /** @param since earlier writes only tell how objects were */
+    public Replay(PolicySet policies, Instant since) {
+        this.policies = policies;
+        this.matching =
+                new PoliciesByResource<>(List.copyOf(policies.validating().values()), each -> each);
+        this.looked = policies.needed().stream().map(Needed::kind).collect(Collectors.toSet());
+        this.since = since;
+        this.refusals = new Refusals(policies.validating().keySet());
+    }
+
+    public Refusals refusals() {
+        return refusals;
+    }
+
+    public void add(ObjectNode event) {
+        String operation = OPERATIONS.get(event.path("verb").asString(""));
+        if (operation == null || !hasHappened(event)) {
+            return;
+        }
+        JsonNode reference = event.path("objectRef");
+        GroupVersionResource resource = new GroupVersionResource(
+                reference.path("apiGroup").asString(""),
+                reference.path("apiVersion").asString(""),
+                reference.path("resource").asString(""));
+        String subresource = reference.path("subresource").asString("");
+        ObjectNode written = written(event, operation);
+        String key =
+                resource.groupResource() + "/" + reference.path("namespace").asString("") + "/"
+                        + (written == null
+                                ? reference.path("name").asString("")
+                                : Meta.of(written).name());
+        boolean deleted = operation.equals("DELETE");
+        if (!matching.of(resource.groupResource()).isEmpty()) {
+            ObjectNode old = operation.equals("CREATE") ? null : states.get(key);
+            ObjectNode about = deleted && old != null ? old : written;
+            if (isRecent(event)) {
+                if (about != null) {
+                    judge(
+                            event,
+                            ReviewedRequest.about(resource, about).put("subResource", subresource),
+                            operation,
+                            about,
+                            old);
+                } else if (!deleted && subresource.isEmpty()) {
+                    refusals.withoutObject();
+                }
+            }
+            remember(key, written, deleted, subresource);
+        }
+        if (written != null && looked.contains(Manifest.kindOf(written))) {
+            if (deleted) {
+                known.remove(written);
+            } else {
+                known.put(written);
+            }
+        }
+    }
+
+    private static boolean hasHappened(ObjectNode event) {
+        return event.path("stage").asString("").equals("ResponseComplete")
+                && event.at("/responseStatus/code").asInt(0) / 100 == 2
+                && !event.path("requestURI").asString("").contains("dryRun=");
+    }
+
+    private boolean isRecent(ObjectNode event) {
+        try {
+            return !Instant.parse(event.path("stageTimestamp").asString("")).isBefore(since);
+        } catch (DateTimeParseException e) {
+            return true;
+        }
+    }
+
+    /** As it was stored where the log has the response, else as it was sent, with defaults. A patch alone is no object. */
+    private static @Nullable ObjectNode written(ObjectNode event, String operation) {
+        if (event.get("responseObject") instanceof ObjectNode response
+                && response.at("/metadata/name").isString()) {
+            return response;
+        }
+        if (operation.equals("DELETE")
+                || event.path("verb").asString("").equals("patch")
+                || !(event.get("requestObject") instanceof ObjectNode sent)) {
+            return null;
+        }
+        try {
+            ObjectNode object = BuiltIn.of(Manifest.kindOf(sent))
+                    .map(kind -> kind.withDefaults(sent))
+                    .orElse(sent);
+            String namespace = event.at("/objectRef/namespace").asString("");
+            if (!namespace.isEmpty() && !Manifest.kindOf(object).equals(KnownObjects.NAMESPACE)) {
+                Meta.of(object).namespace(namespace);
+            }
+            return object;
+        } catch (ApiException e) {
+            return null;
+        }
+    }
+
+    private void judge(
+            ObjectNode event, ObjectNode request, String operation, ObjectNode object, @Nullable ObjectNode old) {
+        boolean unknownBefore = operation.equals("UPDATE") && old == null;
+        if (unknownBefore && !request.path("subResource").asString("").isEmpty()) {
+            return;
+        }
+        // An apply creates what is not there.
+        boolean created = event.at("/responseStatus/code").asInt(0) == HttpURLConnection.HTTP_CREATED;
+        JsonNode user = event.has("impersonatedUser") ? event.path("impersonatedUser") : event.path("user");
+        request.put("operation", unknownBefore ? "CREATE" : operation).set("userInfo", user);
+        if (operation.equals("DELETE")) {
+            request.set("oldObject", object);
+        } else {
+            request.set("object", object).set("oldObject", old);
+        }
+        List<Result> results =
+                policies.judge(new ReviewedRequest(request, known::namespace, any -> new NoRights()), known);
+        refusals.add(object, user.path("username").asString(""), results, unknownBefore && !created);
+    }
+
+    /** The response to a write of a scale or a binding is not the object. */
+    private void remember(String key, @Nullable ObjectNode written, boolean deleted, String subresource) {
+        if (written != null
+                && !deleted
+                && (subresource.isEmpty()
+                        || written.at("/metadata/managedFields").isArray())) {
+            states.put(key, written);
+        } else if (subresource.isEmpty()
+                && (written == null || !Meta.of(written).isTerminating())) {
+            states.remove(key);
+        }
+    }
+}

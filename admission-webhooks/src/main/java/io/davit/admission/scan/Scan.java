@@ -1,0 +1,69 @@
+package io.davit.admission.scan;
+
+import io.davit.admission.cluster.ClusterReader;
+import io.davit.admission.cluster.ServedResource;
+import io.davit.admission.known.KnownObjects;
+import io.davit.admission.verdict.PolicySet;
+import io.davit.admission.verdict.ReviewedRequest;
+import io.davit.model.GroupResource;
+import io.davit.model.meta.Meta;
+import io.davit.policy.ExemptResources;
+import io.davit.policy.MatchConstraints;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Judges each object of a cluster as if it were created now. */
+public final class Scan {
+
+    private Scan() {}
+
+    /**
+     * Lists the resources that some policy matches, one after the other. What cannot be listed is noted in the reports.
+     *
+     * @throws ClusterReader.Refused when the cluster's resources, or what policies look at, cannot be read
+     */
+    public static void run(PolicySet policies, ClusterReader cluster, Reports reports) {
+        List<ServedResource> served = ServedResource.discover(cluster);
+        KnownObjects known = new KnownObjects();
+        policies.needed()
+                .forEach(needed -> ServedResource.of(needed.kind(), served)
+                        .ifPresent(resource -> cluster.list(resource, needed.namespace(), known::put)));
+        plan(policies, served).forEach((resource, chosen) -> {
+            try {
+                cluster.list(resource, "", object -> {
+                    if (!Meta.of(object).isTerminating()) {
+                        ReviewedRequest request =
+                                ReviewedRequest.creating(resource.resource(), object, known::namespace);
+                        reports.add(object, policies.judge(request, known, chosen::contains));
+                    }
+                });
+            } catch (ClusterReader.Refused e) {
+                reports.missed(resource.resource().groupResource(), String.valueOf(e.getMessage()));
+            }
+        });
+    }
+
+    /** Which policies see which version of each resource: the most preferred one that they match. */
+    private static Map<ServedResource, Set<MatchConstraints>> plan(PolicySet policies, List<ServedResource> served) {
+        Map<ServedResource, Set<MatchConstraints>> plan = new LinkedHashMap<>();
+        for (MatchConstraints policy : policies.validating().values()) {
+            Set<GroupResource> seen = new HashSet<>();
+            for (ServedResource each : served) {
+                GroupResource resource = each.resource().groupResource();
+                if (!ExemptResources.contain(resource)
+                        && policy.rules().stream()
+                                .anyMatch(rule -> rule.coversCreating(each.resource(), each.namespaced()))
+                        && seen.add(resource)) {
+                    plan.computeIfAbsent(each, any -> Collections.newSetFromMap(new IdentityHashMap<>()))
+                            .add(policy);
+                }
+            }
+        }
+        return plan;
+    }
+}

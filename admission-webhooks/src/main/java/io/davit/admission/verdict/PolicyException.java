@@ -1,0 +1,134 @@
+package io.davit.admission.verdict;
+
+import io.davit.admission.manifest.Manifest;
+import io.davit.model.GroupVersionKind;
+import io.davit.model.configuration.Section;
+import io.davit.model.error.FieldErrors;
+import io.davit.model.error.FieldPath;
+import io.davit.model.json.Json;
+import io.davit.model.meta.Meta;
+import io.davit.model.name.Names;
+import io.davit.model.text.Timestamp;
+import io.davit.model.text.UnreadableException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * Lets some objects break some validating policies, until a date.
+ *
+ * <pre>
+ * apiVersion: davit.io/v1
+ * kind: PolicyException
+ * metadata: {name: legacy-shop}
+ * spec:
+ *   policies: [memory-limits]
+ *   namespaces: [shop]
+ *   names: [cart, cart-*]
+ *   until: 2027-03-31
+ *   reason: moves to the new runtime in March
+ * </pre>
+ *
+ * @param namespaces empty for any, and for objects in none
+ * @param names of objects; one that ends with a star is a prefix; empty for any
+ * @param end the first moment at which it no longer holds
+ */
+public record PolicyException(
+        String name, List<String> policies, List<String> namespaces, List<String> names, Instant end) {
+
+    public static final GroupVersionKind KIND = new GroupVersionKind("davit.io", "v1", "PolicyException");
+
+    /** @throws io.davit.admission.manifest.UnreadableManifestException with all that is wrong */
+    public static PolicyException of(Manifest manifest) {
+        FieldErrors errors = new FieldErrors();
+        Section spec = new Section(manifest.object().path("spec"), FieldPath.of("spec"), errors);
+        PolicyException exception = new PolicyException(
+                Meta.of(manifest.object()).name(),
+                spec.texts("policies"),
+                spec.texts("namespaces"),
+                spec.texts("names"),
+                end(spec));
+        spec.requiredText("reason");
+        spec.end();
+        exception.check(spec);
+        if (!errors.isEmpty()) {
+            throw manifest.refused(errors.inOneLine());
+        }
+        return exception;
+    }
+
+    /** A day counts whole, in UTC. */
+    private static Instant end(Section spec) {
+        String text = spec.requiredText("until");
+        try {
+            return text.contains("T")
+                    ? Timestamp.parse(text, Timestamp.Form.SECONDS).instant()
+                    : Timestamp.parse(text, Timestamp.Form.DATE).instant().plus(Duration.ofDays(1));
+        } catch (UnreadableException e) {
+            if (!text.isEmpty()) {
+                spec.errors()
+                        .invalid(
+                                spec.at("until"),
+                                text,
+                                "must be a day or a time, such as 2027-03-31 or 2027-03-31T12:00:00Z");
+            }
+            return Instant.EPOCH;
+        }
+    }
+
+    private void check(Section spec) {
+        FieldErrors errors = spec.errors();
+        Names.dns1123Label(name).forEach(why -> errors.invalid(FieldPath.of("metadata", "name"), name, why));
+        if (policies.isEmpty()) {
+            errors.required(spec.at("policies"), "name at least one policy");
+        }
+        if (namespaces.isEmpty() && names.isEmpty()) {
+            errors.required(spec.at("namespaces"), "name namespaces, names or both");
+        }
+        namespaces.forEach(
+                each -> Names.dns1123Label(each).forEach(why -> errors.invalid(spec.at("namespaces"), each, why)));
+        names.stream()
+                .filter(each -> prefix(each).contains("*"))
+                .forEach(each -> errors.invalid(spec.at("names"), each, "may have a star only at its end"));
+    }
+
+    private static String prefix(String name) {
+        return name.endsWith("*") ? name.substring(0, name.length() - 1) : name;
+    }
+
+    /** @param object its name */
+    boolean covers(String namespace, String object, Instant now) {
+        return now.isBefore(end)
+                && (namespaces.isEmpty() || namespaces.contains(namespace))
+                && (names.isEmpty()
+                        || names.stream()
+                                .anyMatch(each ->
+                                        each.endsWith("*") ? object.startsWith(prefix(each)) : object.equals(each)));
+    }
+
+    /**
+     * A match condition that is false for what it covers. CEL has no clock, so the time of a write is that which the API server has just put into the
+     * object: {@code creationTimestamp}, or the newest of {@code managedFields}. A deletion has no time, and stays excepted.
+     */
+    public String condition() {
+        String meta = "dyn(object != null ? object : oldObject).metadata";
+        List<String> all = new ArrayList<>();
+        if (!namespaces.isEmpty()) {
+            all.add("request.?namespace.orValue('') in "
+                    + namespaces.stream().map(Json::quote).toList());
+        }
+        if (!names.isEmpty()) {
+            all.add(names.stream()
+                    .map(each -> meta + ".name"
+                            + (each.endsWith("*")
+                                    ? ".startsWith(" + Json.quote(prefix(each)) + ")"
+                                    : " == " + Json.quote(each)))
+                    .collect(Collectors.joining(" || ", "(", ")")));
+        }
+        all.add("([%1$s.?creationTimestamp] + %1$s.?managedFields.orValue([]).map(m, m.?time))".formatted(meta)
+                + ".all(t, t.orValue(null) == null || timestamp(t.value()) < timestamp('" + end + "'))");
+        return "!(" + String.join(" && ", all) + ")";
+    }
+}

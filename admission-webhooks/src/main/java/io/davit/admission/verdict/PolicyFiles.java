@@ -1,0 +1,103 @@
+package io.davit.admission.verdict;
+
+import io.davit.admission.builtin.BuiltIn;
+import io.davit.admission.manifest.Manifest;
+import io.davit.model.GroupVersionKind;
+import io.davit.model.error.ApiException;
+import io.davit.model.meta.Meta;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Validates the manifests of policies as an API server would, without one. */
+public final class PolicyFiles {
+
+    private static final String DEFAULT_NAMESPACE = "default";
+
+    private PolicyFiles() {}
+
+    /**
+     * The manifests with their defaults.
+     *
+     * @param java the policies in Java that bindings and exceptions may name
+     * @throws io.davit.admission.manifest.UnreadableManifestException for the first that is invalid, stands twice, or names a policy that is not there
+     */
+    public static List<Manifest> validated(Collection<Manifest> manifests, Collection<? extends JavaPolicy> java) {
+        List<Manifest> all = manifests.stream().map(PolicyFiles::validated).toList();
+        Set<String> titles = all.stream().map(Manifest::title).collect(Collectors.toCollection(HashSet::new));
+        java.forEach(each -> titles.add(PolicyObjects.VALIDATING + " " + each.name()));
+        all.forEach(each -> named(each).stream()
+                .filter(policy -> !titles.contains(policy))
+                .findFirst()
+                .ifPresent(missing -> {
+                    throw each.refused("it names the " + missing + ", which is not among the policies");
+                }));
+        Map<String, Manifest> seen = new HashMap<>();
+        for (Manifest each : all) {
+            Manifest first = seen.putIfAbsent(each.title(), each);
+            if (first != null) {
+                throw each.refused(each.title() + " is in " + first.file() + ", too");
+            }
+        }
+        return all;
+    }
+
+    private static Manifest validated(Manifest manifest) {
+        GroupVersionKind kind = manifest.kind();
+        Optional<BuiltIn> builtIn = BuiltIn.of(kind);
+        if (builtIn.isEmpty()) {
+            refuseMisspelled(manifest);
+            return manifest;
+        }
+        ObjectNode object = manifest.object().deepCopy();
+        if (!builtIn.get().isNamespaced() && object.get("metadata") instanceof ObjectNode metadata) {
+            metadata.remove("namespace");
+        }
+        try {
+            ObjectNode valid = builtIn.get().validated(object);
+            if (builtIn.get().isNamespaced() && Meta.of(valid).namespace().isEmpty()) {
+                Meta.of(valid).namespace(DEFAULT_NAMESPACE);
+            }
+            return new Manifest(manifest.file(), manifest.line(), valid);
+        } catch (ApiException e) {
+            throw manifest.refused(e.message());
+        }
+    }
+
+    /** Any other unknown kind may be that of a parameter. */
+    private static void refuseMisspelled(Manifest manifest) {
+        GroupVersionKind kind = manifest.kind();
+        boolean meant = kind.group().startsWith("admissionregistration")
+                || kind.kind().contains("AdmissionPolicy")
+                || kind.kind().equals(PolicyException.KIND.kind());
+        if (meant && !kind.equals(PolicyException.KIND)) {
+            throw manifest.refused("there is no kind " + kind.kind() + " in " + kind.apiVersion()
+                    + "; policies and bindings are in admissionregistration.k8s.io/v1, exceptions in davit.io/v1");
+        }
+        if (kind.group().endsWith("kyverno.io") || kind.group().endsWith("gatekeeper.sh")) {
+            throw manifest.refused(kind.kind() + " of " + kind.apiVersion()
+                    + " is not evaluated here; write it as a ValidatingAdmissionPolicy");
+        }
+    }
+
+    /** The titles of the policies that a binding or an exception is for. */
+    private static List<String> named(Manifest manifest) {
+        if (manifest.kind().equals(PolicyException.KIND)) {
+            return PolicyException.of(manifest).policies().stream()
+                    .map(name -> PolicyObjects.VALIDATING + " " + name)
+                    .toList();
+        }
+        return Stream.of(PolicyObjects.VALIDATING, PolicyObjects.MUTATING)
+                .filter(kind -> PolicyObjects.is(manifest.object(), kind + PolicyObjects.BINDING))
+                .map(kind ->
+                        kind + " " + manifest.object().at("/spec/policyName").asString(""))
+                .toList();
+    }
+}

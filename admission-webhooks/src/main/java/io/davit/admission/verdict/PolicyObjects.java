@@ -1,0 +1,70 @@
+package io.davit.admission.verdict;
+
+import io.davit.admission.manifest.Manifest;
+import io.davit.model.GroupVersionKind;
+import io.davit.model.json.Json;
+import io.davit.model.meta.Meta;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Recognizes policies and bindings among objects, and makes the bindings that are missing. */
+public final class PolicyObjects {
+
+    public static final String VALIDATING = "ValidatingAdmissionPolicy";
+    public static final String MUTATING = "MutatingAdmissionPolicy";
+    public static final String BINDING = "Binding";
+
+    private static final String GROUP = "admissionregistration.k8s.io";
+
+    private PolicyObjects() {}
+
+    /** Whether it is a policy or a binding. */
+    public static boolean contain(GroupVersionKind kind) {
+        return kind.group().equals(GROUP)
+                && (kind.kind().startsWith(VALIDATING) || kind.kind().startsWith(MUTATING));
+    }
+
+    public static boolean is(ObjectNode object, String kind) {
+        GroupVersionKind actual = Manifest.kindOf(object);
+        return actual.group().equals(GROUP) && actual.kind().equals(kind);
+    }
+
+    /**
+     * A binding of a policy to all that it matches, under the policy's name.
+     *
+     * @param kind the policy's
+     * @param action ignored for a mutating policy
+     */
+    public static ObjectNode binding(String kind, String policy, Action action) {
+        ObjectNode binding = Json.object().put("apiVersion", GROUP + "/v1").put("kind", kind + BINDING);
+        binding.putObject("metadata").put("name", policy);
+        ObjectNode spec = binding.putObject("spec").put("policyName", policy);
+        if (kind.equals(VALIDATING)) {
+            spec.putArray("validationActions").add(action.name());
+        }
+        return binding;
+    }
+
+    /** The manifests, and a binding for each policy among them that has none. */
+    public static List<Manifest> allBound(Collection<Manifest> manifests, Action action) {
+        List<Manifest> all = new ArrayList<>(manifests);
+        for (String kind : List.of(VALIDATING, MUTATING)) {
+            Set<String> bound = manifests.stream()
+                    .map(Manifest::object)
+                    .filter(each -> is(each, kind + BINDING))
+                    .map(each -> each.at("/spec/policyName").asString(""))
+                    .collect(Collectors.toSet());
+            for (Manifest each : manifests) {
+                String name = Meta.of(each.object()).name();
+                if (is(each.object(), kind) && !bound.contains(name)) {
+                    all.add(new Manifest(each.file(), each.line(), binding(kind, name, action)));
+                }
+            }
+        }
+        return all;
+    }
+}

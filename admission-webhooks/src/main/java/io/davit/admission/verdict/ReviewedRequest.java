@@ -1,0 +1,232 @@
+package io.davit.admission.verdict;
+
+import io.davit.admission.manifest.Manifest;
+import io.davit.cel.Authorizer;
+import io.davit.model.GroupVersionKind;
+import io.davit.model.GroupVersionResource;
+import io.davit.model.json.Json;
+import io.davit.model.meta.Meta;
+import io.davit.policy.MatchConstraints;
+import io.davit.policy.MatchedVersion;
+import io.davit.policy.PolicyRequest;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
+
+/**
+ * The {@code request} of an AdmissionReview, as policies see it. Objects in files, in a cluster and in audit logs are judged as such requests, too.
+ *
+ * <p>Its objects are there in one version only. Where the API server has converted them, that version is the request's one equivalent.
+ */
+public final class ReviewedRequest implements PolicyRequest {
+
+    private static final String NOBODY = "system:serviceaccount:default:default";
+
+    private final ObjectNode request;
+    private final MatchedVersion itself;
+    private final MatchedVersion sent;
+    private final String operation;
+    private final String subresource;
+    private final String name;
+    private final String namespace;
+    private final Function<String, ObjectNode> namespaces;
+    private final Function<ObjectNode, Authorizer> authorizers;
+    private @Nullable ObjectNode object;
+    private @Nullable ObjectNode namespaceObject;
+    private @Nullable Map<String, String> namespaceLabels;
+    private @Nullable Authorizer authorizer;
+
+    /**
+     * @param namespaces finds one by its name
+     * @param authorizers for a {@code userInfo}
+     */
+    public ReviewedRequest(
+            ObjectNode request, Function<String, ObjectNode> namespaces, Function<ObjectNode, Authorizer> authorizers) {
+        this.request = request;
+        this.sent = version(request.path("resource"), request.path("kind"));
+        this.itself = request.hasNonNull("requestResource")
+                ? version(request.path("requestResource"), request.path("requestKind"))
+                : sent;
+        this.operation = text(request, "operation");
+        this.subresource = text(request, "subResource");
+        this.name = text(request, "name");
+        this.namespace = text(request, "namespace");
+        this.namespaces = namespaces;
+        this.authorizers = authorizers;
+        this.object = request.get("object") instanceof ObjectNode present ? present : null;
+    }
+
+    /**
+     * The creation of an object that exists already, or is in a file, by somebody without any rights.
+     *
+     * @param object with its defaults
+     */
+    public static ReviewedRequest creating(
+            GroupVersionResource resource, ObjectNode object, Function<String, ObjectNode> namespaces) {
+        ObjectNode request = about(resource, object).put("operation", "CREATE").put("dryRun", true);
+        request.set("object", object);
+        request.putObject("options").put("apiVersion", "meta.k8s.io/v1").put("kind", "CreateOptions");
+        request.putObject("userInfo")
+                .put("username", NOBODY)
+                .putArray("groups")
+                .add("system:serviceaccounts")
+                .add("system:authenticated");
+        return new ReviewedRequest(request, namespaces, any -> new NoRights());
+    }
+
+    /** The fields of a request that say which object it is about. */
+    public static ObjectNode about(GroupVersionResource resource, ObjectNode object) {
+        GroupVersionKind kind = Manifest.kindOf(object);
+        Meta meta = Meta.of(object);
+        ObjectNode request = Json.object()
+                .put("name", meta.name())
+                .put("namespace", isNamespace(resource) ? meta.name() : meta.namespace());
+        request.putObject("kind")
+                .put("group", kind.group())
+                .put("version", kind.version())
+                .put("kind", kind.kind());
+        request.putObject("resource")
+                .put("group", resource.group())
+                .put("version", resource.version())
+                .put("resource", resource.resource());
+        return request;
+    }
+
+    private static MatchedVersion version(JsonNode resource, JsonNode kind) {
+        return new MatchedVersion(
+                new GroupVersionResource(
+                        text(resource, "group"), text(resource, "version"), text(resource, "resource")),
+                new GroupVersionKind(text(kind, "group"), text(kind, "version"), text(kind, "kind")));
+    }
+
+    private static String text(JsonNode from, String field) {
+        return from.get(field) instanceof StringNode text ? text.stringValue() : "";
+    }
+
+    /** The version in which the objects are. */
+    public MatchedVersion sent() {
+        return sent;
+    }
+
+    /**
+     * Whether the objects are in the version that a policy wants. One that matches the version of the user's request gets that in a review of its own.
+     */
+    public boolean isFor(MatchConstraints constraints) {
+        return sent.equals(itself) || sent.equals(constraints.match(this));
+    }
+
+    /** Puts what a mutation has made in the place of the new object. */
+    public void replace(ObjectNode changed) {
+        object = changed;
+        namespaceLabels = null;
+    }
+
+    @Override
+    public String operation() {
+        return operation;
+    }
+
+    @Override
+    public MatchedVersion itself() {
+        return itself;
+    }
+
+    @Override
+    public List<MatchedVersion> equivalents() {
+        return sent.equals(itself) ? List.of() : List.of(sent);
+    }
+
+    @Override
+    public String subresource() {
+        return subresource;
+    }
+
+    @Override
+    public String name() {
+        return name;
+    }
+
+    @Override
+    public String namespace() {
+        return namespace;
+    }
+
+    private static boolean isNamespace(GroupVersionResource resource) {
+        return resource.group().isEmpty() && resource.resource().equals("namespaces");
+    }
+
+    @Override
+    public boolean hasNamespace() {
+        return !namespace.isEmpty() || isNamespace(itself.resource());
+    }
+
+    @Override
+    public Map<String, String> namespaceLabels() {
+        if (namespaceLabels == null) {
+            boolean isWritten = isNamespace(itself.resource()) && subresource.isEmpty();
+            namespaceLabels = Meta.of(isWritten && object != null ? object : storedNamespace())
+                    .labels();
+        }
+        return namespaceLabels;
+    }
+
+    @Override
+    public @Nullable ObjectNode namespaceObject() {
+        return namespace.isEmpty() || isNamespace(itself.resource()) ? null : storedNamespace();
+    }
+
+    private ObjectNode storedNamespace() {
+        if (namespaceObject == null) {
+            namespaceObject = namespaces.apply(namespace.isEmpty() ? name : namespace);
+        }
+        return namespaceObject;
+    }
+
+    @Override
+    public @Nullable Map<String, String> labels() {
+        return object == null ? null : Meta.of(object).labels();
+    }
+
+    @Override
+    public @Nullable Map<String, String> oldLabels() {
+        ObjectNode old = oldObject(sent);
+        return old == null ? null : Meta.of(old).labels();
+    }
+
+    @Override
+    public @Nullable ObjectNode object(MatchedVersion version) {
+        return object;
+    }
+
+    @Override
+    public @Nullable ObjectNode oldObject(MatchedVersion version) {
+        return request.get("oldObject") instanceof ObjectNode old ? old : null;
+    }
+
+    @Override
+    public ObjectNode options() {
+        return request.get("options") instanceof ObjectNode options ? options : Json.object();
+    }
+
+    @Override
+    public boolean dryRun() {
+        return request.path("dryRun").asBoolean(false);
+    }
+
+    @Override
+    public ObjectNode userInfo() {
+        return request.get("userInfo") instanceof ObjectNode user ? user : Json.object();
+    }
+
+    @Override
+    public Authorizer authorizer() {
+        if (authorizer == null) {
+            authorizer = authorizers.apply(userInfo());
+        }
+        return authorizer;
+    }
+}

@@ -1,0 +1,42 @@
+package io.davit.admission.webhook;
+
+import io.davit.admission.verdict.Result;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Timer;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/** Counts and times evaluations by policy and outcome, with the labels of kube-apiserver's metric for its own policies. */
+final class PolicyMeters {
+
+    private static final Duration[] BUCKETS = Stream.of(100, 1_000, 5_000, 10_000, 100_000, 1_000_000)
+            .map(micros -> Duration.ofNanos(micros * 1_000L))
+            .toArray(Duration[]::new);
+
+    private final MeterRegistry registry;
+    private final Map<Series, Timer> known = new ConcurrentHashMap<>();
+
+    private record Series(String policy, Result.Outcome outcome) {}
+
+    PolicyMeters(MeterRegistry registry) {
+        this.registry = registry;
+    }
+
+    void add(Result result) {
+        known.computeIfAbsent(new Series(result.policy(), result.outcome()), this::timer)
+                .record(result.nanos(), TimeUnit.NANOSECONDS);
+    }
+
+    private Timer timer(Series series) {
+        return Timer.builder("davit.admission.policy.check.duration")
+                .description("Time that a policy takes for a request")
+                .tag("policy", series.policy())
+                .tag("enforcement_action", series.outcome().name().toLowerCase(Locale.ROOT))
+                .serviceLevelObjectives(BUCKETS)
+                .register(registry);
+    }
+}

@@ -1,0 +1,111 @@
+package io.davit.admission.webhook;
+
+import io.davit.admission.verdict.Result;
+import io.davit.model.error.Reason;
+import io.davit.model.json.Json;
+import io.davit.webhook.review.AdmissionReviews;
+import io.davit.webhook.review.BadReview;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Collects the results of policies into the response of an AdmissionReview.
+ *
+ * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/extensible-admission-controllers/#response">Response</a>
+ */
+final class ReviewResponse {
+
+    private static final String VERSION = "admission.k8s.io/v1";
+    private static final String KIND = "AdmissionReview";
+
+    private final ObjectNode response;
+    private final Set<String> refusals = new LinkedHashSet<>();
+    private final ArrayNode audited = Json.array();
+    private final List<String> exceptions = new ArrayList<>();
+    private Reason reason = Reason.INVALID;
+
+    ReviewResponse(String uid) {
+        this.response = Json.object().put("uid", uid);
+    }
+
+    /** @throws BadReview when the body is no review */
+    static ObjectNode request(byte[] body) {
+        JsonNode review;
+        try {
+            review = Json.mapper().readTree(body);
+        } catch (JacksonException e) {
+            throw new BadReview("not JSON: " + e.getOriginalMessage());
+        }
+        if (!review.path("apiVersion").asString("").equals(VERSION)
+                || !review.path("kind").asString("").equals(KIND)) {
+            throw new BadReview("this is no " + KIND + " of " + VERSION);
+        }
+        for (String field : List.of("uid", "operation", "resource", "kind")) {
+            if (!review.path("request").hasNonNull(field)) {
+                throw new BadReview("the " + KIND + " has no request." + field);
+            }
+        }
+        return (ObjectNode) review.get("request");
+    }
+
+    void add(Result result) {
+        for (Result.Violation violation : result.counting()) {
+            String message = violation.message() + " (" + result.policy() + ")";
+            switch (violation.action()) {
+                case Deny -> refuse(violation.reason(), message);
+                case Warn -> response.withArrayProperty("warnings").add(message);
+                case Audit -> audited.addObject().put("policy", result.policy()).put("message", violation.message());
+            }
+        }
+        if (!result.exception().isEmpty()) {
+            exceptions.add(result.policy() + "=" + result.exception());
+        }
+        // The API server puts the webhook's name and a slash before each key, and takes no second slash.
+        result.annotations().forEach((key, value) -> annotate(key.replace('/', '.'), value));
+    }
+
+    /** The first refusal gives the reason. */
+    void refuse(Reason why, String message) {
+        if (refusals.isEmpty()) {
+            reason = why;
+        }
+        refusals.add(message);
+    }
+
+    void patch(ArrayNode operations) {
+        if (refusals.isEmpty() && !operations.isEmpty()) {
+            response.put("patchType", "JSONPatch")
+                    .put("patch", Base64.getEncoder().encodeToString(Json.bytes(operations)));
+        }
+    }
+
+    private void annotate(String key, String value) {
+        response.withObjectProperty("auditAnnotations").put(key, value);
+    }
+
+    AdmissionReviews.Answer answer() {
+        response.put("allowed", refusals.isEmpty());
+        if (!refusals.isEmpty()) {
+            response.putObject("status")
+                    .put("code", reason.code())
+                    .put("reason", reason.word())
+                    .put("message", String.join("; ", refusals));
+        }
+        if (!audited.isEmpty()) {
+            annotate("validation_failure", Json.text(audited));
+        }
+        if (!exceptions.isEmpty()) {
+            annotate("exceptions", String.join(", ", exceptions));
+        }
+        ObjectNode review = Json.object().put("apiVersion", VERSION).put("kind", KIND);
+        review.set("response", response);
+        return new AdmissionReviews.Answer(refusals.isEmpty(), Json.bytes(review));
+    }
+}

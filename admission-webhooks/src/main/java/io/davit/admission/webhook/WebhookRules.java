@@ -1,0 +1,98 @@
+package io.davit.admission.webhook;
+
+import io.davit.model.GroupResource;
+import io.davit.operator.Webhook.FailurePolicy;
+import io.davit.policy.ExemptResources;
+import io.davit.policy.MatchConstraints;
+import io.davit.policy.Rule;
+import io.fabric8.kubernetes.api.model.admissionregistration.v1.MatchCondition;
+import io.fabric8.kubernetes.api.model.admissionregistration.v1.RuleWithOperations;
+import io.fabric8.kubernetes.api.model.admissionregistration.v1.RuleWithOperationsBuilder;
+import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingWebhook;
+import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingWebhookBuilder;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Has the API server ask about what some policy matches, and nothing else.
+ *
+ * <p>One entry gets requests in the version that the user wrote. A webhook can't convert, so for each version that a policy names, a further entry gets the
+ * requests in other versions, converted to it.
+ */
+final class WebhookRules {
+
+    private static final String NAME = "policies.admission.davit.io";
+    private static final String ANY = "*";
+
+    /** Nodes and the control plane must be able to start whatever a policy says. Controllers have service accounts, and their pods are checked. */
+    private static final String NOT_OF_THE_SYSTEM = "!('system:nodes' in request.userInfo.?groups.orValue([]))"
+            + " && !(request.userInfo.?username.orValue('') in ['system:apiserver', 'system:kube-scheduler'])";
+
+    private static final String CONVERTED =
+            "request.kind.version != request.requestKind.version || request.kind.group != request.requestKind.group";
+
+    private WebhookRules() {}
+
+    static List<ValidatingWebhook> of(Collection<MatchConstraints> policies, FailurePolicy failurePolicy) {
+        Set<RuleWithOperations> exact = new LinkedHashSet<>();
+        Map<String, Set<RuleWithOperations>> converted = new TreeMap<>();
+        for (MatchConstraints policy : policies) {
+            for (Rule rule : policy.rules()) {
+                exact.add(rule(rule, rule.versions()));
+                if (policy.equivalent() && !rule.versions().contains(ANY)) {
+                    rule.versions()
+                            .forEach(version -> converted
+                                    .computeIfAbsent(version, any -> new LinkedHashSet<>())
+                                    .add(rule(rule, List.of(version))));
+                }
+            }
+        }
+        List<ValidatingWebhook> entries = new ArrayList<>();
+        if (!exact.isEmpty()) {
+            entries.add(
+                    entry(NAME, exact, failurePolicy).withMatchPolicy("Exact").build());
+        }
+        converted.forEach((version, rules) -> entries.add(entry(version + "." + NAME, rules, failurePolicy)
+                .withMatchPolicy("Equivalent")
+                .addToMatchConditions(0, new MatchCondition(CONVERTED, "is-converted"))
+                .build()));
+        return entries;
+    }
+
+    private static ValidatingWebhookBuilder entry(
+            String name, Set<RuleWithOperations> rules, FailurePolicy failurePolicy) {
+        return new ValidatingWebhookBuilder()
+                .withName(name)
+                .withRules(List.copyOf(rules))
+                .withFailurePolicy(failurePolicy.name())
+                .addToMatchConditions(new MatchCondition(NOT_OF_THE_SYSTEM, "is-not-of-the-system"))
+                .addToMatchConditions(new MatchCondition(notVital(), "is-not-vital"));
+    }
+
+    /** Wildcards would also match questions about rights, and the Leases by which controllers lead. */
+    private static String notVital() {
+        return Stream.concat(
+                        ExemptResources.all().stream(), Stream.of(new GroupResource("coordination.k8s.io", "leases")))
+                .map(each -> "'" + each.group() + "/" + each.resource() + "'")
+                .sorted()
+                .collect(Collectors.joining(
+                        ", ", "!(request.resource.group + '/' + request.resource.resource in [", "])"));
+    }
+
+    private static RuleWithOperations rule(Rule rule, List<String> versions) {
+        return new RuleWithOperationsBuilder()
+                .withOperations(rule.operations())
+                .withApiGroups(rule.groups())
+                .withApiVersions(versions)
+                .withResources(rule.resources())
+                .withScope(rule.scope())
+                .build();
+    }
+}

@@ -1,0 +1,19 @@
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: host-access
+  annotations:
+    kubernetes.io/description: >-
+      Pods don't use their node's network, processes, files or ports (a part of pod-security-baseline, to enforce first).
+spec:
+  validations:
+  - expression: >-
+      !variables.pod.?hostNetwork.orValue(false) && !variables.pod.?hostPID.orValue(false) &&
+      !variables.pod.?hostIPC.orValue(false)
+    message: hostNetwork, hostPID and hostIPC must not be true
+  - expression: variables.pod.?volumes.orValue([]).all(v, !has(v.hostPath))
+    message: volumes must not be of type hostPath
+  - expression: variables.containers.all(c, c.?ports.orValue([]).all(p, p.?hostPort.orValue(0) == 0))
+    message: ports must not have a hostPort
+  - expression: variables.containers.all(c, !c.?securityContext.?privileged.orValue(false))
+    message: securityContext.privileged must not be true

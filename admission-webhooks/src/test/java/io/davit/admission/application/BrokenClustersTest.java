@@ -1,0 +1,273 @@
+package io.davit.admission.application;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.davit.admission.application.Cluster.Answer;
+import io.davit.admission.application.Installation.Replica;
+import io.davit.pki.HostNames;
+import io.davit.pki.Keyring;
+import io.davit.pki.Pem;
+import io.davit.pki.ServerIdentity;
+import io.davit.storage.Store;
+import io.davit.storage.memory.MemoryStore;
+import io.davit.webhook.Webhooks;
+import io.fabric8.kubernetes.api.model.NodeBuilder;
+import io.fabric8.kubernetes.api.model.SecretBuilder;
+import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingWebhookConfiguration;
+import io.fabric8.kubernetes.api.model.authorization.v1.SelfSubjectRulesReviewBuilder;
+import io.fabric8.kubernetes.client.ConfigBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.dsl.Resource;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Ways in which policy engines have locked clusters, each with {@code failurePolicy: Fail}. {@code -Ddavit.test.kubeconfig} replays them against that
+ * cluster, whose API server has to reach this machine as {@code -Ddavit.webhook.host}.
+ */
+class BrokenClustersTest {
+
+    private static final String GIVEN = System.getProperty("davit.test.kubeconfig", "");
+    private static final String[] STRICT = {
+        "--davit.admission.failure-policy=Fail",
+        "--davit.admission.ready.image-tags=Deny",
+        "--davit.admission.scan.enabled=false",
+        "--davit.webhook.watchdog=true"
+    };
+
+    private final String own = "guard-" + Long.toString(System.nanoTime(), 36);
+    private final String shop = own + "-shop";
+    private final Store store = MemoryStore.create();
+    private final Keyring keyring = Cluster.keyring();
+    private Cluster cluster =
+            GIVEN.isEmpty() ? Cluster.start(store, keyring, options -> options) : Cluster.of(Path.of(GIVEN));
+    private final Installation installation = new Installation(cluster, own, own, "policies");
+
+    BrokenClustersTest() throws IOException {
+        cluster.addNamespace(shop);
+    }
+
+    @AfterEach
+    void tidyUp() throws IOException {
+        installation.close();
+        validating().delete();
+        cluster.client()
+                .admissionRegistration()
+                .v1()
+                .mutatingWebhookConfigurations()
+                .withName(own)
+                .delete();
+        List.of(own, shop)
+                .forEach(name -> cluster.client().namespaces().withName(name).delete());
+        cluster.close();
+    }
+
+    @Test
+    void allNodesGoDownAndComeUp() throws IOException {
+        Stream.of(installation.start(STRICT), installation.start(STRICT))
+                .toList()
+                .forEach(installation::kill);
+        assertThat(deploy(shop, "nginx:1.29").message()).contains("failed calling webhook");
+        assertThat(deploy("kube-system", "network").isOk()).isTrue();
+        assertThat(deploy(own, "policies").isOk()).isTrue();
+
+        // The network of pods is in a namespace that nobody has excluded.
+        installation.startWatchdog(cluster.config(own));
+        Cluster.await("the withdrawal", () -> deploy(shop, "network").isOk());
+
+        installation.start(STRICT);
+        awaitEnforced();
+    }
+
+    @Test
+    void replicasThatCannotBeReachedStayWithdrawn() throws Exception {
+        Replica replica = installation.start(STRICT);
+        installation.startWatchdog(cluster.config(own));
+        installation.isolate(replica);
+        Cluster.await("the withdrawal", () -> deploy(shop, "nginx").isOk());
+        Webhooks webhooks = replica.context().getBean(Webhooks.class);
+        Cluster.await("a trial", () -> webhooks.problem().orElse("").contains("the trial failed"));
+
+        assertThat(deploy(shop, "nginx").isOk()).isTrue();
+        assertThat(replica.get("/actuator/prometheus")).contains("davit_webhook_registered 0.0");
+
+        installation.reconnect(replica);
+        awaitEnforced();
+    }
+
+    @Test
+    void theCertificatesExpiredWhileNothingRan() throws IOException {
+        installation.kill(installation.start(STRICT));
+        replaceIdentity(Clock.offset(Clock.systemUTC(), Duration.ofDays(-20 * 365)));
+
+        installation.start(STRICT);
+
+        awaitEnforced();
+    }
+
+    @Test
+    void theAuthorityIsReplaced() throws IOException {
+        List<Replica> replicas = List.of(installation.start(STRICT), installation.start(STRICT));
+        String bundle = replaceIdentity(Clock.systemUTC());
+        Cluster.await(
+                "trust in the new authority",
+                () -> validating().get().getWebhooks().stream()
+                        .allMatch(entry -> entry.getClientConfig().getCaBundle().equals(bundle)));
+
+        for (Replica alone : replicas) {
+            replicas.forEach(installation::isolate);
+            installation.reconnect(alone);
+            awaitEnforced();
+        }
+    }
+
+    @Test
+    void theWebhookIsRemovedOrEditedByHand() throws IOException {
+        installation.start(STRICT);
+        validating().delete();
+        Cluster.await("the configuration", () -> validating().get() != null);
+        awaitEnforced();
+
+        validating().patch(PatchContext.of(PatchType.JSON), "[{\"op\":\"remove\",\"path\":\"/webhooks/0/rules\"}]");
+        Cluster.await(
+                "the rules",
+                () -> validating().get().getWebhooks().stream()
+                        .noneMatch(entry -> entry.getRules().isEmpty()));
+        awaitEnforced();
+    }
+
+    @Test
+    void anUpgradeUnderLoadFailsNoWriteAndLetsNoneSlipThrough(@TempDir Path directory) throws Exception {
+        List<Replica> old = List.of(installation.start(STRICT), installation.start(STRICT));
+        Files.writeString(directory.resolve("label.yaml"), Examples.LABELLING);
+        AtomicBoolean upgrading = new AtomicBoolean(true);
+        CompletableFuture<Set<String>> verdicts = CompletableFuture.supplyAsync(() -> {
+            Set<String> seen = new TreeSet<>();
+            while (upgrading.get()) {
+                seen.add("good: " + deploy(shop, "nginx:1.29").message());
+                seen.add("bad: " + deploy(shop, "nginx").code());
+            }
+            return seen;
+        });
+        try {
+            for (Replica replica : old) {
+                installation.start(
+                        Stream.concat(Stream.of(STRICT), Stream.of("--davit.admission.directory=" + directory))
+                                .toArray(String[]::new));
+                installation.stop(replica);
+            }
+        } finally {
+            upgrading.set(false);
+        }
+
+        assertThat(verdicts.get()).containsExactly("bad: 422", "good: ");
+        assertThat(deploy(shop, "nginx:1.29").body().at("/metadata/labels/team").asString())
+                .isEqualTo("unknown");
+    }
+
+    @Test
+    void theApiServerStartsFirst(@TempDir Path directory) throws IOException {
+        assumeTrue(GIVEN.isEmpty(), "a given cluster is not restarted");
+        Files.writeString(directory.resolve("nothing.yaml"), """
+                apiVersion: admissionregistration.k8s.io/v1
+                kind: ValidatingAdmissionPolicy
+                metadata: {name: nothing}
+                spec:
+                  matchConstraints:
+                    resourceRules: [{apiGroups: ["*"], apiVersions: ["*"], operations: [CREATE], resources: ["*"]}]
+                  validations: [{expression: "true"}]
+                """);
+        String[] arguments = Stream.concat(Stream.of(STRICT), Stream.of("--davit.admission.directory=" + directory))
+                .toArray(String[]::new);
+        installation.kill(installation.start(arguments));
+        cluster.close();
+
+        cluster = Cluster.start(store, keyring, options -> options);
+
+        assertThat(cluster.client()
+                        .authorization()
+                        .v1()
+                        .selfSubjectRulesReview()
+                        .create(new SelfSubjectRulesReviewBuilder()
+                                .withNewSpec(shop)
+                                .build()))
+                .isNotNull();
+        cluster.add("{apiVersion: coordination.k8s.io/v1, kind: Lease, metadata: {name: leader, namespace: %s}}"
+                .formatted(shop));
+        try (KubernetesClient node = new KubernetesClientBuilder()
+                .withConfig(new ConfigBuilder(cluster.config(shop))
+                        .withImpersonateUsername("system:node:one")
+                        .withImpersonateGroups("system:nodes", "system:masters")
+                        .build())
+                .build()) {
+            node.resource(new NodeBuilder()
+                            .withNewMetadata()
+                            .withName("one")
+                            .endMetadata()
+                            .build())
+                    .create();
+        }
+        assertThat(deploy(shop, "nginx:1.29").message()).contains("failed calling webhook");
+        try (Installation again = new Installation(cluster, own, own, "policies")) {
+            again.start(arguments);
+            awaitEnforced();
+        }
+    }
+
+    @Test
+    void theLastReplicaToStopWithdraws() throws IOException {
+        installation.stop(installation.start(STRICT));
+        assertThat(validating().get().getWebhooks()).isEmpty();
+    }
+
+    private void awaitEnforced() {
+        Cluster.await("a refusal", () -> deploy(shop, "nginx").message().endsWith("(image-tags)"));
+        Cluster.await("an admission", () -> deploy(shop, "nginx:1.29").isOk());
+    }
+
+    private Answer deploy(String namespace, String image) {
+        return cluster.dryRun(Examples.deployment(namespace, "web", image));
+    }
+
+    private Resource<ValidatingWebhookConfiguration> validating() {
+        return cluster.client()
+                .admissionRegistration()
+                .v1()
+                .validatingWebhookConfigurations()
+                .withName(own);
+    }
+
+    /** Answers the bundle of the new authority. */
+    private String replaceIdentity(Clock clock) {
+        ServerIdentity identity =
+                ServerIdentity.create("other", HostNames.of(List.of("policies." + own + ".svc")), clock);
+        cluster.client()
+                .secrets()
+                .inNamespace(own)
+                .withName(own + "-webhook")
+                .edit(secret -> new SecretBuilder(secret)
+                        .withData(null)
+                        .withStringData(identity.toPem())
+                        .build());
+        return Base64.getEncoder()
+                .encodeToString(Pem.certificates(identity.authorities()).getBytes(StandardCharsets.US_ASCII));
+    }
+}

@@ -1,0 +1,57 @@
+package io.davit.admission.application;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.davit.admission.library.ReadyPolicies;
+import io.davit.admission.verdict.Action;
+import io.davit.generator.build.ChartContract;
+import io.davit.kinds.codec.YamlBody;
+import io.davit.model.GroupResource;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+
+class ChartTest extends ChartContract {
+
+    static final Path CHART = Path.of("../charts/admission-webhooks");
+
+    ChartTest() {
+        super(CHART, "Evaluates admission policies for a cluster that it cannot lock out.");
+    }
+
+    @Test
+    void offersTheReadyMadePolicies() throws Exception {
+        JsonNode ready = read("values.yaml").at("/policies/ready");
+        assertThat(ready.propertyNames()).containsExactlyElementsOf(ReadyPolicies.names());
+        assertThat(ready.propertyNames().stream()
+                        .filter(name -> ready.path(name).asBoolean()))
+                .containsExactlyElementsOf(ReadyPolicies.USUAL);
+        assertThat(read("values.schema.json")
+                        .at("/properties/policies/properties/ready/propertyNames/enum")
+                        .valueStream()
+                        .map(JsonNode::asString))
+                .containsExactlyElementsOf(ReadyPolicies.names());
+    }
+
+    @Test
+    void knowsWhatTheScanListsForEach() throws Exception {
+        JsonNode scanned = read("files/scanned.yaml");
+        Examples.compiled(Examples.policies(ReadyPolicies.names(), Action.Warn, Map.of(), ""))
+                .validating()
+                .forEach((name, constraints) -> assertThat(
+                                scanned.path(name).valueStream().map(JsonNode::asString))
+                        .as(name)
+                        .containsExactlyInAnyOrderElementsOf(constraints.rules().stream()
+                                .flatMap(rule -> rule.resources().stream()
+                                        .filter(resource -> !resource.contains("/"))
+                                        .map(resource ->
+                                                new GroupResource(rule.groups().getFirst(), resource).toString()))
+                                .toList()));
+    }
+
+    private static JsonNode read(String file) throws Exception {
+        return YamlBody.read(Files.readAllBytes(CHART.resolve(file))).root();
+    }
+}

@@ -1,0 +1,244 @@
+package io.davit.admission.application;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.davit.admission.cluster.ClusterReader;
+import io.davit.admission.cluster.ServedResource;
+import io.davit.admission.cluster.WatchedObjects;
+import io.davit.admission.manifest.Manifest;
+import io.davit.admission.manifest.Manifests;
+import io.davit.apiserver.DavitServer;
+import io.davit.apiserver.DavitServerOptions;
+import io.davit.apiserver.audit.AuditOptions;
+import io.davit.apiserver.audit.AuditPolicy;
+import io.davit.apiserver.security.StaticToken;
+import io.davit.model.GroupVersionKind;
+import io.davit.model.json.Json;
+import io.davit.model.meta.Meta;
+import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.runtime.api.KubernetesJson;
+import io.davit.pki.HostNames;
+import io.davit.pki.Keyring;
+import io.davit.pki.Pem;
+import io.davit.registry.request.Caller;
+import io.davit.storage.Store;
+import io.davit.storage.memory.MemoryStore;
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.ConfigBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.http.HttpResponse;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** An API layer with RBAC and an audit log, or a cluster that is given. */
+final class Cluster implements AutoCloseable {
+
+    private static final String TOKEN = "admin-token";
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
+
+    private final Config config;
+    private final KubernetesClient client;
+    private final Runnable end;
+    private final Map<GroupVersionKind, ServedResource> resources = new ConcurrentHashMap<>();
+
+    /** What became of a request. */
+    record Answer(int code, ObjectNode body, List<String> warnings) {
+
+        boolean isOk() {
+            return code < 300;
+        }
+
+        String message() {
+            return body.path("message").asString("");
+        }
+    }
+
+    private Cluster(Config config, Runnable end) {
+        this.config = config;
+        this.client = new KubernetesClientBuilder().withConfig(config).build();
+        this.end = end;
+    }
+
+    static Cluster start() {
+        return start(MemoryStore.create(), keyring(), options -> options);
+    }
+
+    static Keyring keyring() {
+        return Keyring.inMemory(HostNames.ofApiServer("10.0.0.1"), Clock.systemUTC());
+    }
+
+    /** Logs all requests, with the objects of writes. */
+    static Cluster audited(Path log) {
+        AuditPolicy policy = AuditPolicy.parse("""
+                apiVersion: audit.k8s.io/v1
+                kind: Policy
+                omitStages: [RequestReceived]
+                rules: [{level: RequestResponse, verbs: [create, update, patch, delete]}, {level: Metadata}]
+                """);
+        return start(
+                MemoryStore.create(),
+                keyring(),
+                options ->
+                        options.withAudit(new AuditOptions(policy, new AuditOptions.Log(log, 0, 0, 0, false), null)));
+    }
+
+    static Cluster start(Store store, Keyring keyring, UnaryOperator<DavitServerOptions> more) {
+        DavitServer server = DavitServer.start(more.apply(DavitServerOptions.of(store, keyring)
+                .withTokens(List.of(new StaticToken(TOKEN, Caller.of("admin", "system:masters"))))
+                .withAdmissionPlugins(List.of(), List.of("Priority", "RuntimeClass"))));
+        String authority = Pem.certificates(List.of(keyring.authority()));
+        return new Cluster(
+                new ConfigBuilder(Config.empty())
+                        .withMasterUrl(server.url().toString())
+                        .withCaCertData(
+                                Base64.getEncoder().encodeToString(authority.getBytes(StandardCharsets.US_ASCII)))
+                        .withOauthToken(TOKEN)
+                        .withRequestRetryBackoffLimit(0)
+                        .build(),
+                server::close);
+    }
+
+    static Cluster of(Path kubeconfig) {
+        Config config = Config.fromKubeconfig(kubeconfig.toFile());
+        config.setRequestRetryBackoffLimit(0);
+        return new Cluster(config, () -> {});
+    }
+
+    Config config(String namespace) {
+        return new ConfigBuilder(config).withNamespace(namespace).build();
+    }
+
+    Config config(String namespace, String serviceAccount) {
+        String token = client.serviceAccounts()
+                .inNamespace(namespace)
+                .withName(serviceAccount)
+                .tokenRequest()
+                .getStatus()
+                .getToken();
+        return new ConfigBuilder(config(namespace)).withOauthToken(token).build();
+    }
+
+    KubernetesClient client() {
+        return client;
+    }
+
+    ClusterReader reader() {
+        return WatchedObjects.reader(new ApiClient(client, new KubernetesJson(), PATIENCE));
+    }
+
+    static List<Manifest> manifests(String yaml) {
+        return Manifests.read("test.yaml", yaml.getBytes(StandardCharsets.UTF_8));
+    }
+
+    static ObjectNode object(String yaml) {
+        return manifests(yaml).getFirst().object();
+    }
+
+    /** Creates objects, which has to work. */
+    void add(String yaml) {
+        manifests(yaml).forEach(each -> add(each.object()));
+    }
+
+    void add(ObjectNode object) {
+        Answer answer = create(object);
+        assertThat(answer.isOk()).as(answer.message()).isTrue();
+    }
+
+    void addNamespace(String name) {
+        if (client.namespaces().withName(name).get() == null) {
+            add("{apiVersion: v1, kind: Namespace, metadata: {name: %s}}".formatted(name));
+        }
+    }
+
+    Answer create(ObjectNode object) {
+        return send("POST", path(object), "application/json", object);
+    }
+
+    Answer dryRun(ObjectNode object) {
+        return send("POST", path(object) + "?dryRun=All", "application/json", object);
+    }
+
+    Answer patch(ObjectNode object, String patch) {
+        return send(
+                "PATCH",
+                path(object) + "/" + Meta.of(object).name(),
+                "application/merge-patch+json",
+                Json.parse(patch));
+    }
+
+    private String path(ObjectNode object) {
+        GroupVersionKind kind = Manifest.kindOf(object);
+        await("the kind " + kind, () -> {
+            if (!resources.containsKey(kind)) {
+                ServedResource.discover(reader()).forEach(each -> resources.put(each.kind(), each));
+            }
+            return resources.containsKey(kind);
+        });
+        String namespace = Meta.of(object).namespace();
+        return Objects.requireNonNull(resources.get(kind)).path(namespace.isEmpty() ? "default" : namespace);
+    }
+
+    private Answer send(String method, String path, String type, JsonNode body) {
+        HttpResponse<byte[]> response = client.getHttpClient()
+                .sendAsync(
+                        client.getHttpClient()
+                                .newHttpRequestBuilder()
+                                .uri(client.getMasterUrl().toString().replaceAll("/$", "") + path)
+                                .method(method, type, Json.text(body))
+                                .build(),
+                        byte[].class)
+                .join();
+        return new Answer(
+                response.code(),
+                Json.parseObject(response.body()),
+                response.headers("Warning").stream()
+                        .map(header -> Json.parse(
+                                        header.substring(header.indexOf('"')).getBytes(StandardCharsets.ISO_8859_1))
+                                .asString())
+                        .toList());
+    }
+
+    /** The events of an audit log, without a line that is being written. */
+    static List<ObjectNode> events(Path log) {
+        try {
+            String text = new String(Files.readAllBytes(log), StandardCharsets.UTF_8);
+            return text.substring(0, text.lastIndexOf('\n') + 1)
+                    .lines()
+                    .map(line -> (ObjectNode) Json.parse(line))
+                    .toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    static void await(String what, BooleanSupplier condition) {
+        Instant end = Instant.now().plus(PATIENCE);
+        while (!condition.getAsBoolean()) {
+            assertThat(Instant.now()).as(what).isBefore(end);
+            LockSupport.parkNanos(Duration.ofMillis(20).toNanos());
+        }
+    }
+
+    @Override
+    public void close() {
+        client.close();
+        end.run();
+    }
+}

@@ -1,0 +1,137 @@
+package io.davit.admission.application;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.davit.admission.known.KnownObjects;
+import io.davit.admission.verdict.Action;
+import io.davit.admission.verdict.PolicySet;
+import io.davit.admission.verdict.Result;
+import io.davit.admission.verdict.ReviewedRequest;
+import io.davit.model.GroupVersionResource;
+import io.davit.operator.Webhook.FailurePolicy;
+import io.davit.operator.runtime.boot.StartFailure;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
+
+class ConfiguredPoliciesTest {
+
+    @TempDir
+    private Path directory;
+
+    static Stream<Arguments> mistakes() {
+        return Stream.of(
+                Arguments.of(
+                        Examples.REPLICA_LIMIT.replace("int(params.data.most)", "int("),
+                        "own:1 is refused: ",
+                        "spec.validations[0].expression"),
+                Arguments.of(
+                        Examples.REPLICA_LIMIT.replace("validations:", "validation:"),
+                        "own:1",
+                        "unknown field \"spec.validation\""),
+                Arguments.of(
+                        Examples.REPLICA_LIMIT.replace("policyName: replica-limit", "policyName: other"),
+                        "own:",
+                        "ValidatingAdmissionPolicy other, which is not among"),
+                Arguments.of(
+                        Examples.PILOT + "---\n" + Examples.PILOT, "MutatingAdmissionPolicy pilot is in", "own, too"),
+                Arguments.of(
+                        Examples.PILOT.replace("k8s.io/v1", "k8s.io/v2"),
+                        "there is no kind",
+                        "admissionregistration.k8s.io/v1"),
+                Arguments.of(
+                        "{apiVersion: kyverno.io/v1, kind: ClusterPolicy, metadata: {name: a}}",
+                        "ClusterPolicy",
+                        "write it as a ValidatingAdmissionPolicy"),
+                Arguments.of(Examples.exception("a", "image-tags", "shop", "", "soon"), "spec.until", "2027-03-31"),
+                Arguments.of(
+                        Examples.exception("a", "image-tags", "", "", "2027-01-01"),
+                        "spec.namespaces",
+                        "names or both"),
+                Arguments.of(
+                        Examples.exception("a", "image-tags", "shop", "'*a'", "2027-01-01"),
+                        "spec.names",
+                        "only at its end"),
+                Arguments.of(
+                        Examples.exception("a", "image-tag", "shop", "", "2027-01-01"),
+                        "image-tag,",
+                        "not among the policies"),
+                Arguments.of("action: Deny", "own", "holds no manifests"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("mistakes")
+    void aMistakeInAFileStopsTheStart(String text, String where, String what) throws IOException {
+        Files.writeString(directory.resolve("own"), text);
+        assertThatThrownBy(() -> read(Map.of("ready.image-tags", "true"), Clock.systemUTC()))
+                .isInstanceOf(StartFailure.class)
+                .hasMessageContainingAll(where, what);
+    }
+
+    @Test
+    void aMistakeInTheSettingsDoes() {
+        assertThatThrownBy(() -> read(Map.of("ready.image-tags", "Enforce"), Clock.systemUTC()))
+                .hasMessageContaining("must be true, false, Deny, Warn or Audit");
+        assertThatThrownBy(() -> read(Map.of("ready.image-registries", "true"), Clock.systemUTC()))
+                .hasMessage("image-registries needs the parameter registries");
+        assertThatThrownBy(() -> read(Map.of("parameters.registry", "a"), Clock.systemUTC()))
+                .hasMessageContaining("these are: labels, podSecurityVersion, registries");
+    }
+
+    @Test
+    void anExceptionHoldsToTheEndOfItsDay() throws IOException {
+        Files.writeString(directory.resolve("own"), Examples.exception("a", "image-tags", "shop", "", "2027-03-31"));
+        assertThat(outcomeAt("2027-03-31T23:59:59Z")).isEqualTo(Result.Outcome.EXCEPTED);
+        assertThat(outcomeAt("2027-04-01T00:00:00Z")).isEqualTo(Result.Outcome.WARN);
+    }
+
+    private Result.Outcome outcomeAt(String time) {
+        KnownObjects known = new KnownObjects();
+        return read(Map.of("ready.image-tags", "true"), Clock.fixed(Instant.parse(time), ZoneOffset.UTC))
+                .judge(
+                        ReviewedRequest.creating(
+                                new GroupVersionResource("apps", "v1", "deployments"),
+                                Examples.deployment("shop", "web", "nginx"),
+                                known::namespace),
+                        known)
+                .getFirst()
+                .outcome();
+    }
+
+    @Test
+    void byDefaultNothingIsRefused() {
+        assertThat(new Binder(new MapConfigurationPropertySource())
+                        .bindOrCreate("davit.admission", AdmissionProperties.class))
+                .isEqualTo(new AdmissionProperties(
+                        Map.of(),
+                        Action.Warn,
+                        Map.of(),
+                        null,
+                        FailurePolicy.Ignore,
+                        new AdmissionProperties.Scanning(true, Duration.ofHours(1), 500, 10_000),
+                        new AdmissionProperties.Watching(Duration.ofSeconds(5), Duration.ofSeconds(30))));
+    }
+
+    private PolicySet read(Map<String, String> settings, Clock clock) {
+        MapConfigurationPropertySource source = new MapConfigurationPropertySource();
+        settings.forEach((name, value) -> source.put("davit.admission." + name, value));
+        source.put("davit.admission.directory", directory.toUri().toString());
+        return ConfiguredPolicies.read(
+                new Binder(source).bindOrCreate("davit.admission", AdmissionProperties.class), List.of(), clock);
+    }
+}

@@ -1,0 +1,296 @@
+package io.davit.admission.application;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.davit.admission.application.Installation.Replica;
+import io.davit.admission.cluster.ServedResource;
+import io.davit.admission.cluster.WatchedObjects;
+import io.davit.admission.manifest.Manifest;
+import io.davit.generator.chart.Helm;
+import io.davit.model.meta.Meta;
+import io.fabric8.kubernetes.api.model.OwnerReference;
+import io.fabric8.kubernetes.api.model.rbac.PolicyRule;
+import io.fabric8.kubernetes.api.model.rbac.Subject;
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The chart, installed by the helm on the PATH. The service and the watchdog run with the settings and the accounts of their Deployments. */
+class HelmTest {
+
+    private static final String NAMESPACE = "guard";
+    private static final String RELEASE = "davit-admission-webhooks";
+    private static final String NAME = NAMESPACE + "-" + RELEASE;
+    private static final Set<String> ACCOUNTS = Set.of(RELEASE, RELEASE + "-watchdog");
+
+    @TempDir
+    private Path home;
+
+    /** One verb on one resource, for one account. */
+    private record Right(String account, String verb, String group, String resource) {}
+
+    @Test
+    void installsWithExactlyTheRightsThatAreUsedAndLeavesNothing() throws Exception {
+        Optional<Helm> found = Helm.find(home);
+        assumeTrue(found.isPresent(), "no helm on the PATH");
+        Helm helm = found.orElseThrow();
+        Path log = home.resolve("audit.log");
+        try (Cluster cluster = Cluster.audited(log)) {
+            writeKubeconfig(cluster.config(NAMESPACE));
+            cluster.add(Examples.BOATS);
+            cluster.add(
+                    "{apiVersion: v1, kind: Namespace, metadata: {name: guard, labels: {pod-security.kubernetes.io/warn: restricted}}}");
+            // As Windows' editors save it.
+            Files.writeString(
+                    home.resolve("own.yaml"),
+                    "\uFEFF" + (Examples.REPLICA_LIMIT + "---\n" + Examples.PILOT).replace("\n", "\r\n"),
+                    StandardCharsets.UTF_16LE);
+            String said = helm.run(
+                    "install",
+                    RELEASE,
+                    ChartTest.CHART.toString(),
+                    "--namespace",
+                    NAMESPACE,
+                    "--set",
+                    "policies.action=Deny,policies.ready.ingress-hosts=true,policies.ready.memory-limits=Warn",
+                    "--set",
+                    "policies.parameters.podSecurityVersion=v1.30,scan.maxResults=1000000",
+                    "--set-json",
+                    "policies.reads=[{\"apiGroups\":[\"\"],\"resources\":[\"configmaps\"]}]",
+                    "--set-file",
+                    "policies.files.own=" + home.resolve("own.yaml"));
+            assertThat(said).doesNotContain("would violate");
+            Set<Right> granted = granted(cluster.client());
+
+            try (Installation installation = new Installation(cluster, NAMESPACE, NAME, RELEASE + "-webhook")) {
+                exercise(cluster, installation);
+                Cluster.await(
+                        "all events",
+                        () -> used(log).containsAll(granted)
+                                || Cluster.events(log).stream().anyMatch(HelmTest::isWithdrawal));
+                assertThat(used(log)).containsExactlyInAnyOrderElementsOf(granted);
+                assertThat(Cluster.events(log))
+                        .noneMatch(event -> event.at("/responseStatus/code").asInt(0) == 403);
+            }
+
+            assertThat(cluster.client()
+                            .admissionRegistration()
+                            .v1()
+                            .validatingWebhookConfigurations()
+                            .withName(NAME)
+                            .get()
+                            .getMetadata()
+                            .getOwnerReferences())
+                    .extracting(OwnerReference::getName)
+                    .containsExactly(NAME + "-webhook");
+            // The test has put another Service in the place of the chart's.
+            cluster.client().services().inNamespace(NAMESPACE).delete();
+            cluster.client()
+                    .discovery()
+                    .v1()
+                    .endpointSlices()
+                    .inNamespace(NAMESPACE)
+                    .delete();
+            helm.run("uninstall", RELEASE, "--namespace", NAMESPACE);
+            assertThat(left(cluster)).isEmpty();
+        }
+    }
+
+    private void exercise(Cluster cluster, Installation installation) throws IOException {
+        KubernetesClient client = cluster.client();
+        Replica replica = installation.start(cluster.config(NAMESPACE, RELEASE), List.of(), settings(client));
+        replica.awaitRegistered();
+        Cluster.await("a scan", () -> replica.get("/policyreports").contains("PolicyReport"));
+        assertThat(replica.get("/actuator/prometheus")).contains("davit_admission_scan_missed_resources 0.0");
+
+        cluster.add(Examples.limit("default", 2));
+        ObjectNode deployment = Examples.deployment("default", "web", "nginx");
+        Cluster.await(
+                "the limit",
+                () -> cluster.dryRun(deployment).message().contains("at most 2 in default (replica-limit)"));
+        assertThat(cluster.dryRun(deployment).message())
+                .contains("(image-tags)")
+                .doesNotContain("(memory-limits)", "rights are not");
+        assertThat(cluster.dryRun(Cluster.object(Examples.BOAT)).body().get("crew"))
+                .hasSize(2);
+        assertThatThrownBy(() -> replica.context().getBean(WatchedObjects.class).namespace("too-new"))
+                .hasMessageContaining("not found");
+
+        client.secrets().inNamespace(NAMESPACE).withName(NAME + "-webhook").delete();
+        client.admissionRegistration()
+                .v1()
+                .mutatingWebhookConfigurations()
+                .withName(NAME)
+                .delete();
+        client.admissionRegistration()
+                .v1()
+                .validatingWebhookConfigurations()
+                .withName(NAME)
+                .delete();
+        Cluster.await(
+                "the repair",
+                () -> !cluster.dryRun(deployment).isOk()
+                        && client.secrets()
+                                        .inNamespace(NAMESPACE)
+                                        .withName(NAME + "-webhook")
+                                        .get()
+                                != null);
+
+        var configuration = client.admissionRegistration()
+                .v1()
+                .validatingWebhookConfigurations()
+                .withName(NAME);
+        configuration.patch(PatchContext.of(PatchType.JSON), "[{\"op\":\"remove\",\"path\":\"/webhooks/0\"}]");
+        Cluster.await("the entry", () -> !cluster.dryRun(deployment).isOk());
+
+        installation.kill(replica);
+        installation.startWatchdog(cluster.config(NAMESPACE, RELEASE + "-watchdog"));
+        Cluster.await("the withdrawal", () -> configuration.get().getWebhooks().isEmpty());
+    }
+
+    /** Those of the Deployment, with its ConfigMap in a directory here. */
+    private String[] settings(KubernetesClient client) throws IOException {
+        Path policies = Files.createDirectory(home.resolve("policies"));
+        for (var file : client.configMaps()
+                .inNamespace(NAMESPACE)
+                .withName(RELEASE + "-policies")
+                .get()
+                .getBinaryData()
+                .entrySet()) {
+            Files.write(policies.resolve(file.getKey()), Base64.getDecoder().decode(file.getValue()));
+        }
+        String json = client
+                .apps()
+                .deployments()
+                .inNamespace(NAMESPACE)
+                .withName(RELEASE)
+                .get()
+                .getSpec()
+                .getTemplate()
+                .getSpec()
+                .getContainers()
+                .getFirst()
+                .getEnv()
+                .stream()
+                .filter(each -> each.getName().equals("SPRING_APPLICATION_JSON"))
+                .findFirst()
+                .orElseThrow()
+                .getValue();
+        return new String[] {"--spring.application.json=" + json, "--davit.admission.directory=" + policies};
+    }
+
+    private static Set<Right> granted(KubernetesClient client) {
+        Set<Right> rights = new HashSet<>();
+        client.rbac()
+                .clusterRoleBindings()
+                .list()
+                .getItems()
+                .forEach(binding -> add(
+                        binding.getSubjects(),
+                        () -> client.rbac()
+                                .clusterRoles()
+                                .withName(binding.getRoleRef().getName())
+                                .get()
+                                .getRules(),
+                        rights));
+        client.rbac()
+                .roleBindings()
+                .inNamespace(NAMESPACE)
+                .list()
+                .getItems()
+                .forEach(binding -> add(
+                        binding.getSubjects(),
+                        () -> client.rbac()
+                                .roles()
+                                .inNamespace(NAMESPACE)
+                                .withName(binding.getRoleRef().getName())
+                                .get()
+                                .getRules(),
+                        rights));
+        return rights;
+    }
+
+    private static void add(List<Subject> subjects, Supplier<List<PolicyRule>> rules, Set<Right> rights) {
+        subjects.stream()
+                .map(Subject::getName)
+                .filter(ACCOUNTS::contains)
+                .forEach(account -> rules.get()
+                        .forEach(rule -> rule.getVerbs()
+                                .forEach(verb -> rule.getResources()
+                                        .forEach(resource -> rights.add(new Right(
+                                                account,
+                                                verb,
+                                                rule.getApiGroups().getFirst(),
+                                                resource))))));
+    }
+
+    /** An apply that creates is logged as a patch, and needs both verbs. */
+    private static Set<Right> used(Path log) {
+        Set<Right> rights = new HashSet<>();
+        for (ObjectNode event : Cluster.events(log)) {
+            String account =
+                    event.at("/user/username").asString("").replace("system:serviceaccount:" + NAMESPACE + ":", "");
+            if (ACCOUNTS.contains(account) && event.has("objectRef")) {
+                boolean created = event.at("/responseStatus/code").asInt(0) == 201;
+                Stream.of(
+                                event.path("verb").asString(),
+                                created ? "create" : event.path("verb").asString())
+                        .forEach(verb -> rights.add(new Right(
+                                account,
+                                verb,
+                                event.at("/objectRef/apiGroup").asString(""),
+                                event.at("/objectRef/resource").asString())));
+            }
+        }
+        return rights;
+    }
+
+    private static boolean isWithdrawal(ObjectNode event) {
+        return event.at("/user/username").asString("").endsWith("-watchdog")
+                && event.path("verb").asString().equals("patch")
+                && event.at("/objectRef/resource").asString().startsWith("validating");
+    }
+
+    /** Whatever is in the namespace, or named after the release. */
+    private static List<String> left(Cluster cluster) {
+        List<String> left = new ArrayList<>();
+        ServedResource.discover(cluster.reader())
+                .forEach(resource -> cluster.reader().list(resource, "", object -> {
+                    if (Meta.of(object).namespace().equals(NAMESPACE)
+                            || Meta.of(object).name().contains(RELEASE)) {
+                        left.add(Manifest.titleOf(object));
+                    }
+                }));
+        return left;
+    }
+
+    private void writeKubeconfig(Config config) throws IOException {
+        Files.writeString(home.resolve("kubeconfig"), """
+                apiVersion: v1
+                kind: Config
+                current-context: test
+                clusters: [{name: test, cluster: {server: "%s", certificate-authority-data: %s}}]
+                users: [{name: test, user: {token: %s}}]
+                contexts: [{name: test, context: {cluster: test, user: test}}]
+                """.formatted(
+                        config.getMasterUrl().replaceAll("/$", ""), config.getCaCertData(), config.getOauthToken()));
+    }
+}

@@ -1,0 +1,209 @@
+package io.davit.admission.application;
+
+import io.davit.webhook.Webhooks;
+import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSliceBuilder;
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.http.BasicBuilder;
+import io.fabric8.kubernetes.client.http.HttpRequest;
+import io.fabric8.kubernetes.client.http.Interceptor;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.ApplicationContextInitializer;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.support.GenericApplicationContext;
+
+/** Replicas of the service in this JVM, which the API server reaches through a Service with an external name. */
+final class Installation implements AutoCloseable {
+
+    /** The name of this machine as the API server of a given cluster knows it. */
+    private static final String HOST = System.getProperty("davit.webhook.host", "localhost");
+
+    private final Cluster cluster;
+    private final String namespace;
+    private final String name;
+    private final String service;
+    private final Balancer balancer;
+    private final List<Replica> ready = new CopyOnWriteArrayList<>();
+    private final List<ConfigurableApplicationContext> contexts = new ArrayList<>();
+
+    /** @param connected whether it still reaches the API server */
+    record Replica(String pod, int port, ConfigurableApplicationContext context, AtomicBoolean connected) {
+
+        void awaitRegistered() {
+            Webhooks webhooks = context.getBean(Webhooks.class);
+            Cluster.await("registration of " + pod, webhooks::areAsked);
+        }
+
+        String get(String path) {
+            String port = context.getEnvironment().getProperty("local.server.port");
+            try (InputStream in =
+                    URI.create("http://127.0.0.1:" + port + path).toURL().openStream()) {
+                return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+            } catch (IOException e) {
+                return e.toString();
+            }
+        }
+    }
+
+    /** @param name of the configurations */
+    Installation(Cluster cluster, String namespace, String name, String service) throws IOException {
+        this.cluster = cluster;
+        this.namespace = namespace;
+        this.name = name;
+        this.service = service;
+        this.balancer = new Balancer(HOST.equals("localhost") ? InetAddress.getLoopbackAddress() : null);
+        cluster.addNamespace(namespace);
+        cluster.client().services().inNamespace(namespace).withName(service).delete();
+        cluster.add("""
+                apiVersion: v1
+                kind: Service
+                metadata: {name: %s, namespace: %s}
+                spec: {type: ExternalName, externalName: %s}
+                """.formatted(service, namespace, HOST));
+    }
+
+    /** Starts a replica as an administrator, and waits until the API server asks. */
+    Replica start(String... arguments) throws IOException {
+        Replica replica = start(cluster.config(namespace), List.of(), arguments);
+        replica.awaitRegistered();
+        return replica;
+    }
+
+    /** Returns when the replica is ready. */
+    Replica start(Config config, List<Class<?>> beans, String... arguments) throws IOException {
+        String pod = "replica-" + contexts.size();
+        int port = freePort();
+        AtomicBoolean connected = new AtomicBoolean(true);
+        List<String> all = new ArrayList<>(List.of(
+                "--HOSTNAME=" + pod,
+                "--server.port=0",
+                "--server.address=127.0.0.1",
+                "--management.endpoints.web.exposure.include=prometheus",
+                "--davit.webhook.service=" + service,
+                "--davit.webhook.service-port=" + balancer.port(),
+                "--davit.webhook.port=" + port));
+        all.addAll(List.of(arguments));
+        Replica replica = new Replica(
+                pod,
+                port,
+                run(AdmissionApplication.builder(beans.toArray(Class<?>[]::new)), config, connected, all),
+                connected);
+        Cluster.await("the port of " + pod, () -> isOpen(port));
+        ready.add(replica);
+        balancer.add(port);
+        publish();
+        return replica;
+    }
+
+    ConfigurableApplicationContext startWatchdog(Config config) {
+        return run(
+                WatchdogApplication.builder(),
+                config,
+                new AtomicBoolean(true),
+                List.of("--davit.admission.watchdog.interval=100ms", "--davit.admission.watchdog.patience=1s"));
+    }
+
+    private ConfigurableApplicationContext run(
+            SpringApplicationBuilder application, Config config, AtomicBoolean connected, List<String> arguments) {
+        Interceptor cable = new Interceptor() {
+            @Override
+            public void before(BasicBuilder builder, HttpRequest request, RequestTags tags) {
+                if (!connected.get()) {
+                    throw new KubernetesClientException("killed");
+                }
+            }
+        };
+        ConfigurableApplicationContext context = application
+                .initializers((ApplicationContextInitializer<GenericApplicationContext>) beans -> {
+                    beans.registerBean(Config.class, () -> config);
+                    beans.registerBean(Interceptor.class, () -> cable);
+                })
+                .registerShutdownHook(false)
+                .run(Stream.concat(
+                                arguments.stream(),
+                                Stream.of(
+                                        "--davit.webhook.name=" + name,
+                                        "--davit.webhook.interval=200ms",
+                                        "--logging.level.root=warn"))
+                        .toArray(String[]::new));
+        contexts.add(context);
+        return context;
+    }
+
+    /** As Kubernetes deletes a pod: it gets no new connections, and is told to stop. */
+    void stop(Replica replica) {
+        ready.remove(replica);
+        balancer.remove(replica.port());
+        publish();
+        replica.context().close();
+    }
+
+    /** As when its node is lost: it does nothing more, and nobody tidies up after it. */
+    void kill(Replica replica) {
+        replica.connected().set(false);
+        ready.remove(replica);
+        balancer.cut(replica.port());
+    }
+
+    /** As a network policy does: the replica runs, and the API server does not reach it. */
+    void isolate(Replica replica) {
+        balancer.cut(replica.port());
+    }
+
+    void reconnect(Replica replica) {
+        balancer.add(replica.port());
+    }
+
+    /** Replicas learn of each other from it. Nobody connects to its addresses: the Service has an external name. */
+    private void publish() {
+        EndpointSliceBuilder slice = new EndpointSliceBuilder()
+                .withNewMetadata()
+                .withNamespace(namespace)
+                .withName(service)
+                .addToLabels("kubernetes.io/service-name", service)
+                .endMetadata()
+                .withAddressType("IPv4");
+        ready.forEach(replica -> slice.addNewEndpoint()
+                .withAddresses("192.0.2.1")
+                .withNewTargetRef()
+                .withKind("Pod")
+                .withName(replica.pod())
+                .endTargetRef()
+                .endEndpoint());
+        cluster.client().resource(slice.build()).forceConflicts().serverSideApply();
+    }
+
+    private static int freePort() throws IOException {
+        try (ServerSocket socket = new ServerSocket(0)) {
+            return socket.getLocalPort();
+        }
+    }
+
+    private static boolean isOpen(int port) {
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+            return socket.isConnected();
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    /** Does not wait for the replicas, each of which lingers for some seconds. */
+    @Override
+    public void close() throws IOException {
+        ready.forEach(this::kill);
+        contexts.forEach(context -> Thread.ofVirtual().start(context::close));
+        balancer.close();
+    }
+}

@@ -1,0 +1,60 @@
+package io.davit.admission.application;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.davit.admission.replay.Refusals;
+import io.davit.admission.replay.Replay;
+import io.davit.admission.verdict.Action;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Replays the audit log of a real API server. */
+class ReplayTest {
+
+    @Test
+    void refusesWhatThePolicyWouldHaveRefused(@TempDir Path directory) {
+        Path log = directory.resolve("audit.log");
+        ObjectNode good = Examples.deployment("default", "good", "nginx:1.29");
+        ObjectNode bad = Examples.deployment("default", "bad", "nginx");
+        try (Cluster cluster = Cluster.audited(log)) {
+            cluster.add(good);
+            cluster.add(bad);
+            cluster.create(bad);
+            cluster.dryRun(Examples.deployment("default", "tried", "nginx"));
+            cluster.add(Examples.deployment("kube-system", "dns", "coredns"));
+            // The policy lets what was there before it be scaled.
+            cluster.patch(bad, "{\"spec\":{\"replicas\":1}}");
+            cluster.patch(
+                    good,
+                    "{\"spec\":{\"template\":{\"spec\":{\"containers\":[{\"name\":\"web\",\"image\":\"nginx:latest\"}]}}}}");
+        }
+        List<ObjectNode> events = Cluster.events(log);
+
+        assertThat(replay(events, Instant.MIN).lines())
+                .containsExactly(
+                        "image-tags would have refused 2 of 3 writes",
+                        "  1 x Deployment default/bad by admin: each image must have a tag, and another one than latest",
+                        "  1 x Deployment default/good by admin: each image must have a tag, and another one than latest");
+        assertThat(replay(events, Instant.now()).any()).isFalse();
+
+        events.forEach(event -> event.remove("responseObject"));
+        assertThat(replay(events, Instant.MIN).lines())
+                .startsWith("image-tags would have refused 1 of 2 writes")
+                .endsWith("Writes not judged, since they are not logged at the level RequestResponse: 2");
+
+        events.forEach(event -> event.remove("requestObject"));
+        assertThat(replay(events, Instant.MIN).lacksObjects()).isTrue();
+    }
+
+    private static Refusals replay(List<ObjectNode> events, Instant since) {
+        Replay replay = new Replay(
+                Examples.compiled(Examples.policies(List.of("image-tags"), Action.Warn, Map.of(), "")), since);
+        events.forEach(replay::add);
+        return replay.refusals();
+    }
+}

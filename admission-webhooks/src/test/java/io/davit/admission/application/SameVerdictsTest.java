@@ -1,0 +1,214 @@
+package io.davit.admission.application;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.davit.admission.application.Cluster.Answer;
+import io.davit.admission.check.ManifestCheck;
+import io.davit.admission.known.KnownObjects;
+import io.davit.admission.library.ReadyPolicies;
+import io.davit.admission.manifest.Manifest;
+import io.davit.admission.scan.Reports;
+import io.davit.admission.scan.Scan;
+import io.davit.admission.verdict.Action;
+import io.davit.admission.verdict.Export;
+import io.davit.admission.verdict.PolicySet;
+import io.davit.admission.verdict.ReviewedRequest;
+import io.davit.model.GroupVersionResource;
+import io.davit.model.meta.Meta;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.node.ObjectNode;
+
+/** One policy says the same wherever it runs. {@code -Ddavit.objects=10000} generates more objects. */
+class SameVerdictsTest {
+
+    private static final int GENERATED = Integer.getInteger("davit.objects", 600);
+    private static final Map<String, String> PARAMETERS =
+            Map.of("registries", "registry.example.com", "labels", "owner");
+    private static final List<String> NAMESPACES = List.of("shop", "legacy", "expired", "kube-public");
+    private static final Pattern OF_THE_CLUSTER = Pattern.compile(
+            "Validation failed for ValidatingAdmissionPolicy '(?<policy>[^']+)' with binding '[^']+': (?<message>.*)");
+
+    private static final String EXCEPTIONS = String.join(
+            "---\n",
+            Examples.exception("legacy", "pod-security-restricted, memory-limits", "legacy", "", "2999-01-01"),
+            Examples.exception("some", "image-digests", "shop", "random-1*, random-22", "2999-01-01T00:00:00Z"),
+            Examples.exception("over", "pod-security-restricted", "expired", "", "2020-01-01"));
+
+    @Test
+    void inAnApiServerAWebhookAScanAndFiles(@TempDir Path directory) throws IOException {
+        List<String> names = ReadyPolicies.names().stream()
+                .filter(name -> !name.equals("ingress-hosts"))
+                .toList();
+        List<Manifest> policies = Examples.policies(names, Action.Warn, PARAMETERS, EXCEPTIONS);
+        Files.writeString(directory.resolve("exceptions.yaml"), EXCEPTIONS);
+        List<String> arguments = new ArrayList<>(
+                List.of("--davit.admission.directory=" + directory, "--davit.admission.scan.enabled=false"));
+        names.forEach(name -> arguments.add("--davit.admission.ready." + name + "=true"));
+        PARAMETERS.forEach((name, value) -> arguments.add("--davit.admission.parameters." + name + "=" + value));
+        Map<String, Set<String>> exported = new TreeMap<>();
+        Map<String, Set<String>> asked = new TreeMap<>();
+        List<Manifest> valid = new ArrayList<>();
+        try (Cluster evaluating = Cluster.start();
+                Cluster asking = Cluster.start();
+                Installation installation = new Installation(asking, "guard", "guard", "policies");
+                ManifestCheck check = new ManifestCheck()) {
+            NAMESPACES.forEach(evaluating::addNamespace);
+            NAMESPACES.forEach(asking::addNamespace);
+            Export.of(policies, ReadyPolicies.JAVA, Clock.systemUTC()).forEach(evaluating::add);
+            installation.start(arguments.toArray(String[]::new));
+            for (ObjectNode object : objects(names)) {
+                Answer answer = asking.create(object);
+                if (answer.isOk()) {
+                    String title = Manifest.titleOf(answer.body());
+                    valid.add(new Manifest(title, 1, object));
+                    asked.put(
+                            title,
+                            answer.warnings().stream()
+                                    .filter(each -> names.stream().anyMatch(name -> each.endsWith("(" + name + ")")))
+                                    .collect(Collectors.toSet()));
+                    exported.put(title, ofTheCluster(evaluating.dryRun(object)));
+                }
+            }
+            Map<String, Set<String>> checked = new TreeMap<>();
+            check.check(policies, valid)
+                    .forEach(each -> checked.put(
+                            each.manifest().file(),
+                            each.findings().stream()
+                                    .map(found -> said(found.message(), found.policy()))
+                                    .collect(Collectors.toSet())));
+
+            assertThat(valid).hasSizeGreaterThan(GENERATED);
+            assertThat(exported.values()).contains(Set.of());
+            names.forEach(name -> assertThat(exported.values().stream().flatMap(Set::stream))
+                    .anyMatch(each -> each.endsWith("(" + name + ")")));
+            assertSame(asked, exported);
+            assertSame(checked, exported);
+            assertScanned(asking, Examples.compiled(policies), exported);
+        }
+    }
+
+    /** All examples of the policies, and generated workloads. */
+    private static List<ObjectNode> objects(List<String> policies) {
+        List<ObjectNode> objects = new ArrayList<>();
+        policies.stream()
+                .map(ReadyPolicies::tested)
+                .flatMap(policy -> Stream.concat(policy.good().stream(), policy.bad().stream()))
+                .forEach(example -> {
+                    Meta.of(example.object()).name("example-" + objects.size());
+                    objects.add(example.object());
+                });
+        RandomWorkloads random = new RandomWorkloads(1);
+        for (int i = 0; i < GENERATED; i++) {
+            objects.add(random.any(NAMESPACES.get(i % NAMESPACES.size())));
+        }
+        return objects;
+    }
+
+    private static Set<String> ofTheCluster(Answer answer) {
+        assertThat(answer.isOk()).as(answer.message()).isTrue();
+        return answer.warnings().stream()
+                .map(OF_THE_CLUSTER::matcher)
+                .filter(Matcher::matches)
+                .map(warning -> said(warning.group("message"), warning.group("policy")))
+                .collect(Collectors.toSet());
+    }
+
+    private static String said(String message, String policy) {
+        return message + " (" + policy + ")";
+    }
+
+    private static void assertSame(Map<String, Set<String>> actual, Map<String, Set<String>> expected) {
+        expected.forEach((object, verdict) ->
+                assertThat(actual.getOrDefault(object, Set.of())).as(object).isEqualTo(verdict));
+    }
+
+    private static void assertScanned(Cluster cluster, PolicySet policies, Map<String, Set<String>> expected) {
+        Reports reports = new Reports(Reports.Limits.NONE, Instant.EPOCH);
+        Scan.run(policies, cluster.reader(), reports);
+        Map<String, Set<String>> scanned = new TreeMap<>();
+        reports.listed().stream()
+                .filter(each -> each.status() != Reports.Status.skip)
+                .forEach(each -> Stream.of(each.message().split("; "))
+                        .forEach(message -> scanned.computeIfAbsent(
+                                        Manifest.titleOf(each.object()), any -> new HashSet<>())
+                                .add(said(message, each.policy()))));
+        assertThat(reports.missed()).isEmpty();
+        assertThat(reports.listed()).anyMatch(each -> each.status() == Reports.Status.skip);
+        assertSame(scanned, expected);
+    }
+
+    /** The admission plugin PodSecurity is written in Java, from the same standard. */
+    @ParameterizedTest
+    @ValueSource(strings = {"v1.26", "v1.28", "v1.30", "v1.31", "v1.33", "v1.34", "v1.36"})
+    void asPodSecurityAdmissionOfTheSameVersion(String version) {
+        try (Cluster cluster = Cluster.start()) {
+            for (String level : List.of("baseline", "restricted")) {
+                cluster.add("""
+                        apiVersion: v1
+                        kind: Namespace
+                        metadata:
+                          name: %1$s
+                          labels: {pod-security.kubernetes.io/warn: %1$s, pod-security.kubernetes.io/warn-version: %2$s}
+                        """.formatted(level, version));
+                PolicySet policies = Examples.compiled(Examples.policies(
+                        Stream.of("baseline", level)
+                                .distinct()
+                                .map(each -> "pod-security-" + each)
+                                .toList(),
+                        Action.Deny,
+                        Map.of(ReadyPolicies.POD_SECURITY_VERSION, version),
+                        ""));
+                KnownObjects known = new KnownObjects();
+                RandomWorkloads random = new RandomWorkloads(version.hashCode());
+                for (int i = 0; i < GENERATED / 5; i++) {
+                    Answer answer = cluster.dryRun(random.pod(level));
+                    if (answer.isOk()) {
+                        ReviewedRequest request = ReviewedRequest.creating(
+                                new GroupVersionResource("", "v1", "pods"), answer.body(), known::namespace);
+                        assertThat(policies.judge(request, known).stream()
+                                        .anyMatch(result -> !result.violations().isEmpty()))
+                                .as("%s %s", answer.body().get("spec"), answer.warnings())
+                                .isEqualTo(answer.warnings().stream()
+                                        .anyMatch(each -> each.contains("would violate PodSecurity")));
+                    }
+                }
+            }
+        }
+    }
+
+    @Test
+    void anExportedExceptionEndsByTheClustersClock() {
+        String exception = Examples.exception("over", "image-tags", "default", "", "2020-01-01");
+        Clock exportedAt = Clock.fixed(Instant.parse("2019-12-01T00:00:00Z"), ZoneOffset.UTC);
+        try (Cluster cluster = Cluster.start()) {
+            List<ObjectNode> exported = Export.of(
+                    Examples.policies(List.of("image-tags"), Action.Deny, Map.of(), exception), List.of(), exportedAt);
+            assertThat(exported.getFirst().at("/spec/matchConditions").toString())
+                    .contains("exception.davit.io/over");
+            exported.forEach(cluster::add);
+
+            assertThat(cluster.create(Examples.deployment("default", "web", "nginx"))
+                            .message())
+                    .contains("each image must have a tag");
+        }
+    }
+}

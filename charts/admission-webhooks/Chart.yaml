@@ -1,0 +1,6 @@
+# Made from classes by Davit: change those, or add files of your own.
+apiVersion: v2
+name: davit-admission-webhooks
+version: '0.1.0-SNAPSHOT'
+appVersion: '0.1.0-SNAPSHOT'
+description: Evaluates admission policies for a cluster that it cannot lock out.

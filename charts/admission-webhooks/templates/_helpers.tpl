@@ -1,0 +1,26 @@
+{{- /* The release's name, with the chart's unless it is in there already. */}}
+{{- define "davit.name" -}}
+{{- $name := ternary .Release.Name (printf "%s-%s" .Release.Name .Chart.Name) (contains .Chart.Name .Release.Name) }}
+{{- $name | trunc 50 | trimSuffix "-" }}
+{{- end }}
+
+{{- /* Releases in several namespaces share the names of what belongs to the cluster. */}}
+{{- define "davit.clusterName" -}}
+{{ .Release.Namespace }}-{{ include "davit.name" . }}
+{{- end }}
+
+{{- define "davit.serviceAccount" -}}
+{{- .Values.serviceAccount.name | default (ternary (include "davit.name" .) "default" .Values.serviceAccount.create) }}
+{{- end }}
+
+{{- define "davit.selector" -}}
+app.kubernetes.io/name: {{ .Chart.Name }}
+app.kubernetes.io/instance: {{ .Release.Name }}
+{{- end }}
+
+{{- define "davit.labels" -}}
+{{ include "davit.selector" . }}
+app.kubernetes.io/version: {{ .Chart.AppVersion | replace "+" "_" | trunc 63 | quote }}
+app.kubernetes.io/managed-by: {{ .Release.Service }}
+helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" | trunc 63 | trimSuffix "-" }}
+{{- end }}

@@ -1,0 +1,140 @@
+{{- $name := include "davit.name" . }}
+{{- $webhooks := .Values.webhooks }}
+{{- $certManager := and $webhooks.enabled $webhooks.certManager.enabled }}
+{{- range $policy, $parameter := dict "image-registries" "registries" "required-labels" "labels" }}
+{{- if and (get $.Values.policies.ready $policy) (not (get $.Values.policies.parameters $parameter)) }}
+{{- fail (printf "the policy %s needs policies.parameters.%s" $policy $parameter) }}
+{{- end }}
+{{- end }}
+{{- $admission := dict "action" .Values.policies.action "ready" .Values.policies.ready "parameters" .Values.policies.parameters
+  "directory" "/etc/davit/policies" "failure-policy" .Values.failurePolicy "scan" .Values.scan }}
+{{- $webhook := dict "enabled" $webhooks.enabled "name" (include "davit.clusterName" .) "service" (printf "%s-webhook" $name) "port" $webhooks.port
+  "interval" "10s" "excluded-namespaces" .Values.excludedNamespaces "watchdog" .Values.watchdog.enabled }}
+{{- if $certManager }}
+{{- $_ := set $webhook "certificates" "/etc/davit/webhook" }}
+{{- end -}}
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: {{ $name }}-policies
+  namespace: {{ .Release.Namespace }}
+  labels: {{- include "davit.labels" . | nindent 4 }}
+# As bytes, so that a file in any encoding arrives as it was saved.
+binaryData:
+  {{- range $file, $text := .Values.policies.files }}
+  {{ $file | quote }}: {{ b64enc $text | quote }}
+  {{- end }}
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: {{ $name }}
+  namespace: {{ .Release.Namespace }}
+  labels: {{- include "davit.labels" . | nindent 4 }}
+spec:
+  replicas: {{ .Values.replicas }}
+  # A replica with a wrong policy does not start, and then none of the old ones is stopped.
+  strategy:
+    rollingUpdate:
+      maxUnavailable: 0
+      maxSurge: 1
+  selector:
+    matchLabels: {{- include "davit.selector" . | nindent 6 }}
+  template:
+    metadata:
+      labels:
+        {{- include "davit.labels" . | nindent 8 }}
+        {{- with .Values.podLabels }}
+        {{- toYaml . | nindent 8 }}
+        {{- end }}
+      annotations:
+        checksum/policies: {{ toJson .Values.policies.files | sha256sum }}
+        {{- with .Values.podAnnotations }}
+        {{- toYaml . | nindent 8 }}
+        {{- end }}
+    spec:
+      serviceAccountName: {{ include "davit.serviceAccount" . }}
+      {{- include "davit.pod" . | trim | nindent 6 }}
+      containers:
+      - name: service
+        {{- include "davit.container" . | nindent 8 }}
+        env:
+        - name: JAVA_TOOL_OPTIONS
+          value: {{ .Values.javaOptions | quote }}
+        - name: SERVER_PORT
+          value: {{ .Values.managementPort | quote }}
+        - name: MANAGEMENT_ENDPOINTS_WEB_EXPOSURE_INCLUDE
+          value: health,prometheus
+        - name: SPRING_APPLICATION_JSON
+          value: {{ dict "davit" (dict "admission" $admission "webhook" $webhook) | toJson | quote }}
+        {{- with .Values.env }}
+        {{- toYaml . | nindent 8 }}
+        {{- end }}
+        ports:
+        - name: management
+          containerPort: {{ .Values.managementPort }}
+        - name: webhook
+          containerPort: {{ $webhooks.port }}
+        startupProbe:
+          httpGet:
+            path: /actuator/health/liveness
+            port: management
+          periodSeconds: 2
+          failureThreshold: 90
+        livenessProbe:
+          httpGet:
+            path: /actuator/health/liveness
+            port: management
+          timeoutSeconds: 3
+        # The port opens when policies, parameters and the certificate are there. The trial that follows needs a ready pod.
+        readinessProbe:
+          tcpSocket:
+            port: {{ ternary "webhook" "management" $webhooks.enabled }}
+          periodSeconds: 2
+        resources: {{- toYaml .Values.resources | nindent 10 }}
+        volumeMounts:
+        - name: tmp
+          mountPath: /tmp
+        - name: policies
+          mountPath: /etc/davit/policies
+          readOnly: true
+        {{- if $certManager }}
+        - name: webhook
+          mountPath: /etc/davit/webhook
+          readOnly: true
+        {{- end }}
+      volumes:
+      - name: tmp
+        emptyDir: {}
+      - name: policies
+        configMap:
+          name: {{ $name }}-policies
+      {{- if $certManager }}
+      - name: webhook
+        secret:
+          secretName: {{ include "davit.clusterName" . }}-webhook-tls
+      {{- end }}
+      topologySpreadConstraints:
+      - maxSkew: 1
+        topologyKey: kubernetes.io/hostname
+        whenUnsatisfiable: ScheduleAnyway
+        labelSelector:
+          matchLabels: {{- include "davit.selector" . | nindent 12 }}
+      {{- with .Values.tolerations }}
+      tolerations: {{- toYaml . | nindent 6 }}
+      {{- end }}
+      {{- with .Values.affinity }}
+      affinity: {{- toYaml . | nindent 8 }}
+      {{- end }}
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: {{ $name }}
+  namespace: {{ .Release.Namespace }}
+  labels: {{- include "davit.labels" . | nindent 4 }}
+spec:
+  maxUnavailable: 1
+  unhealthyPodEvictionPolicy: AlwaysAllow
+  selector:
+    matchLabels: {{- include "davit.selector" . | nindent 6 }}
