@@ -1,19 +1,15 @@
 package io.davit.app;
 
-import static java.util.stream.Collectors.joining;
-
 import io.davit.admission.check.Checked;
 import io.davit.admission.check.ManifestCheck;
-import io.davit.admission.library.ReadyPolicies;
 import io.davit.admission.manifest.Manifest;
 import io.davit.admission.manifest.Manifests;
 import io.davit.admission.report.Format;
-import io.davit.admission.verdict.PolicySet;
-import io.davit.app.history.ChangeLines;
+import io.davit.admission.verdict.Action;
+import io.davit.admission.verdict.PolicyObjects;
 import io.davit.model.meta.Meta;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,11 +17,11 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
-import tools.jackson.databind.node.ObjectNode;
 
 /** {@code davit policy check}: what an API server and policies would say to manifests. */
 @Command(
@@ -45,14 +41,11 @@ final class PolicyCheckCommand implements Callable<Integer> {
             description = "Files of manifests, directories with some, or - for what comes from standard input.")
     private List<String> places = List.of();
 
-    @Option(
-            names = {"-p", "--policy"},
-            paramLabel = "POLICY",
-            split = ",",
-            description =
-                    "A ready-made policy, or a file or directory with some; none for no other than those among the manifests"
-                            + " (default: those that davit policy list marks).")
-    private List<String> policies = ReadyPolicies.USUAL;
+    @Mixin
+    private PolicyChoice.Named named = new PolicyChoice.Named();
+
+    @Mixin
+    private PolicyChoice choice = new PolicyChoice();
 
     @Option(
             names = {"-o", "--output"},
@@ -77,44 +70,39 @@ final class PolicyCheckCommand implements Callable<Integer> {
         if (manifests.isEmpty() && checked.isEmpty()) {
             throw new Problem(String.join(", ", places) + " holds no manifests: nothing there has apiVersion and kind");
         }
-        List<Manifest> judging = new ArrayList<>();
-        policies.stream().filter(each -> !each.equals("none")).forEach(each -> judging.addAll(policy(each, manifests)));
+        List<Manifest> judging = judging(manifests);
         try (ManifestCheck check = new ManifestCheck()) {
             checked.addAll(check.check(judging, manifests));
             PrintWriter out = spec.commandLine().getOut();
             String report = format.write(checked);
-            ChangeLines terminal = new ChangeLines(System.out.charset());
             out.print(
                     format == Format.TEXT
-                            ? report.lines().map(terminal::printable).collect(joining("\n", "", "\n"))
+                            ? PolicyCommand.printable(report.lines().toList())
                             : report);
             out.flush();
             return checked.stream().anyMatch(Checked::isRefused) ? ExitCode.SOFTWARE : ExitCode.OK;
         }
     }
 
-    private static List<Manifest> policy(String named, List<Manifest> checked) {
-        if (!ReadyPolicies.names().contains(named) && Files.exists(Path.of(named))) {
-            List<Manifest> found = Manifests.read(Path.of(named));
-            if (found.stream().noneMatch(each -> PolicySet.isPolicy(each.kind()))) {
-                throw new Problem(named + " holds no ValidatingAdmissionPolicy");
+    /** A ready-made policy that the cluster is to have is among the manifests, with its own binding. */
+    private List<Manifest> judging(List<Manifest> checked) {
+        for (String policy : named.policies) {
+            Optional<String> missing = choice.missingParameter(policy);
+            if (missing.isPresent() && !has(checked, "ConfigMap", policy)) {
+                throw new Problem(policy + " takes parameters: add the ConfigMap " + policy
+                        + " in the namespace default to the files, or say --param " + missing.get() + "=…");
             }
-            return found;
         }
-        List<ObjectNode> policy = ReadyPolicies.bound(named, "Deny");
-        Optional<ObjectNode> parameters = ReadyPolicies.parameters(named);
-        if (parameters.isPresent() && checked.stream().noneMatch(each -> isSame(each.object(), parameters.get()))) {
-            throw new Problem(named + " takes parameters: add the ConfigMap " + named
-                    + " in the namespace default to the files; davit policy export --param prints one");
-        }
-        // one that the cluster is to have is among the manifests, with its own binding
-        return checked.stream().anyMatch(each -> isSame(each.object(), policy.getFirst()))
-                ? List.of()
-                : policy.stream().map(object -> new Manifest(named, 1, object)).toList();
+        return choice.manifests(
+                named.policies.stream()
+                        .filter(each -> !has(checked, PolicyObjects.VALIDATING, each))
+                        .toList(),
+                Action.Deny);
     }
 
-    private static boolean isSame(ObjectNode one, ObjectNode other) {
-        return one.path("kind").equals(other.path("kind"))
-                && Meta.of(one).name().equals(Meta.of(other).name());
+    private static boolean has(List<Manifest> manifests, String kind, String name) {
+        return manifests.stream()
+                .anyMatch(each -> each.kind().kind().equals(kind)
+                        && Meta.of(each.object()).name().equals(name));
     }
 }

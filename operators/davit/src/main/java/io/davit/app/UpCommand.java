@@ -4,8 +4,6 @@ import io.davit.apiserver.DavitServerOptions;
 import io.davit.apiserver.audit.AuditOptions;
 import io.davit.apiserver.tracing.TracingSettings;
 import io.davit.dns.ClusterDns;
-import io.davit.model.text.Durations;
-import io.davit.model.text.UnreadableException;
 import io.davit.operator.runtime.controller.Controller;
 import io.davit.pki.Kubeconfig;
 import io.fabric8.kubernetes.api.model.Node;
@@ -19,8 +17,6 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -39,7 +35,6 @@ final class UpCommand implements Callable<Integer> {
 
     static final Path DATA = Path.of(".davit");
     private static final int OUT_OF_MEMORY = 3;
-    private static final Pattern DAYS = Pattern.compile("([1-9][0-9]{0,4})d");
 
     @Option(
             names = "--data",
@@ -152,7 +147,7 @@ final class UpCommand implements Callable<Integer> {
             throw new ParameterException(
                     spec.commandLine(), "--open-damaged is for stores in a data directory, not on etcd");
         }
-        Duration events = time("--event-ttl", eventTtl, Duration.ZERO);
+        Duration events = TimeFlag.withDays(spec, "--event-ttl", eventTtl, Duration.ZERO);
         UnaryOperator<DavitServerOptions> settings = access.settings();
         AuditOptions audited = audit.read();
         List<Node> simulated = nodes.read();
@@ -169,7 +164,7 @@ final class UpCommand implements Callable<Integer> {
                 inMemory,
                 port,
                 kubeconfig,
-                time("--keep-history", keep, Duration.ofSeconds(1)),
+                TimeFlag.withDays(spec, "--keep-history", keep, Duration.ofSeconds(1)),
                 running,
                 backups.home(directory),
                 damaged,
@@ -206,24 +201,6 @@ final class UpCommand implements Callable<Integer> {
     private List<Controller> chosen() {
         List<Controller> chosen = eviction.in(ControllerNames.choose(controllers));
         return schedulers == null ? chosen : ControllerNames.withSchedulers(chosen, SchedulerFile.read(schedulers));
-    }
-
-    /** As kube-apiserver is given times, such as {@code 1h0m0s}, or in days. */
-    private Duration time(String option, String text, Duration least) {
-        try {
-            Duration time = Durations.parse(text);
-            if (time.compareTo(least) >= 0) {
-                return time;
-            }
-        } catch (UnreadableException e) {
-            // days are ours alone
-        }
-        Matcher days = DAYS.matcher(text);
-        if (!days.matches()) {
-            throw new ParameterException(
-                    spec.commandLine(), option + " must be a time such as 30m, 12h or 7d, not " + text);
-        }
-        return Duration.ofDays(Long.parseLong(days.group(1)));
     }
 
     /** Nothing is kept on disk when nobody asked for it: then any number of servers may run side by side. */

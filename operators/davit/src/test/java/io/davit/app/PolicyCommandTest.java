@@ -79,6 +79,48 @@ class PolicyCommandTest {
                 .endsWith("1 not as expected\n");
     }
 
+    @Test
+    void exportTakesOwnFilesAndTurnsExceptionsIntoConditions() throws IOException {
+        write("own/exception.yaml", """
+                apiVersion: davit.io/v1
+                kind: PolicyException
+                metadata: {name: legacy}
+                spec: {policies: [image-tags], namespaces: [default], until: 2999-01-01, reason: an old vendor}
+                """);
+        write("own/bad.yaml", POD);
+        assertThat(run("export", "image-tags", files.resolve("own").toString())).isZero();
+        assertThat(said.toString())
+                .contains("name: exception.davit.io/legacy")
+                .doesNotContain("kind: Pod\n", "PolicyException");
+
+        assertThat(run(
+                        "check",
+                        "-p",
+                        "image-tags," + files.resolve("own"),
+                        files.resolve("own/bad.yaml").toString()))
+                .isZero();
+        assertThat(run("export", "ingress-hosts")).isNotZero();
+        assertThat(said.toString()).contains("ingress-hosts is written in Java");
+    }
+
+    @Test
+    void replayNamesObjectAndUser() throws IOException {
+        String event = """
+                {"stage":"ResponseComplete","verb":"create","stageTimestamp":"2020-01-01T00:00:00.000000Z","user":{"username":"jane"},\
+                "objectRef":{"resource":"pods","namespace":"shop","apiVersion":"v1"},"responseStatus":{"code":201},\
+                "requestObject":{"apiVersion":"v1","kind":"Pod","metadata":{"generateName":"web-"},"spec":{"containers":[{"name":"web","image":"nginx"}]}}}
+                """;
+        write("audit.log", event + event + "{\"cut");
+        String log = files.resolve("audit.log").toString();
+        assertThat(run("replay", "-p", "image-tags", log)).isEqualTo(1);
+        assertThat(said.toString()).isEqualTo("""
+                image-tags would have refused 2 of 2 writes
+                  2 x Pod shop/web-* by jane: each image must have a tag, and another one than latest
+                Lines that are no JSON: 1
+                """);
+        assertThat(run("replay", "-p", "image-tags", "--since", "7d", log)).isZero();
+    }
+
     private int run(String... arguments) {
         CommandLine davit = Davit.commandLine("policy");
         PrintWriter out = new PrintWriter(said, true);

@@ -1,9 +1,7 @@
-package io.davit.app.rights;
+package io.davit.app.audit;
 
 import io.davit.app.client.ClientException;
-import io.davit.app.rights.AuditedRequest.Outcome;
 import io.davit.model.json.Json;
-import io.davit.rbac.Action;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -15,17 +13,17 @@ import java.io.SequenceInputStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.HashMap;
-import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.zip.GZIPInputStream;
-import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.core.StreamReadFeature;
 import tools.jackson.core.exc.JacksonIOException;
 import tools.jackson.core.exc.StreamReadException;
+import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.ObjectReader;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Reads the events of audit logs one after the other, whatever the size of the files: lines of JSON as API servers write them, lists of events as
@@ -33,7 +31,7 @@ import tools.jackson.databind.ObjectReader;
  *
  * @see <a href="https://kubernetes.io/docs/reference/config-api/apiserver-audit.v1/#audit-k8s-io-v1-Event">Event</a>
  */
-final class AuditLog {
+public final class AuditLog {
 
     private static final int BUFFER = 1 << 16;
     private static final int GZIP = 0x1f8b;
@@ -41,32 +39,38 @@ final class AuditLog {
     /** A log may have some, where copies were cut; another file has nothing else. */
     private static final int MOST_DAMAGED = 500;
 
-    private static final int FORBIDDEN = 403;
-    private static final int CREATED = 201;
-
     /** Leaves the file open: what follows a damaged line is read, too. */
-    private static final ObjectReader EVENTS = Json.mapper().reader().without(StreamReadFeature.AUTO_CLOSE_SOURCE);
+    private static final ObjectReader EVENTS = Json.mapper()
+            .reader()
+            .without(StreamReadFeature.AUTO_CLOSE_SOURCE)
+            .without(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
 
-    private final Consumer<AuditedRequest> requests;
+    private final Set<String> fields;
+    private final Consumer<ObjectNode> listener;
     private long events;
     private long damaged;
 
-    AuditLog(Consumer<AuditedRequest> requests) {
-        this.requests = requests;
+    /**
+     * @param fields those of an event that are read; the others are skipped
+     * @param listener gets each event after the stage {@code RequestReceived}
+     */
+    public AuditLog(Set<String> fields, Consumer<ObjectNode> listener) {
+        this.fields = fields;
+        this.listener = listener;
     }
 
     /** How many events there were, each stage of a request being one. */
-    long events() {
+    public long events() {
         return events;
     }
 
     /** How many lines were no JSON, as the last one of a file that was copied while it grew. */
-    long damaged() {
+    public long damaged() {
         return damaged;
     }
 
     /** @param file {@code -} for standard input */
-    void read(Path file) {
+    public void read(Path file) {
         try (InputStream in = uncompressed(file.toString().equals("-") ? System.in : Files.newInputStream(file))) {
             read(in);
         } catch (NoSuchFileException e) {
@@ -84,7 +88,7 @@ final class AuditLog {
         return first == GZIP ? new GZIPInputStream(in, BUFFER) : in;
     }
 
-    void read(InputStream in) throws IOException {
+    private void read(InputStream in) throws IOException {
         try {
             readEvents(in);
         } catch (EOFException e) {
@@ -147,81 +151,23 @@ final class AuditLog {
     }
 
     private void event(JsonParser parser) {
-        Map<String, String> texts = new HashMap<>();
-        Map<String, Map<String, String>> parts = new HashMap<>();
+        ObjectNode event = Json.object();
         while (parser.nextToken() == JsonToken.PROPERTY_NAME) {
             String name = parser.currentName();
             parser.nextToken();
-            switch (name) {
-                case "items" -> value(parser);
-                case "stage", "verb", "requestURI", "stageTimestamp" -> texts.put(name, text(parser));
-                case "user", "impersonatedUser", "objectRef", "responseStatus", "annotations" ->
-                    parts.put(name, texts(parser));
-                default -> parser.skipChildren();
+            if (name.equals("items")) {
+                value(parser);
+            } else if (name.equals("stage") || fields.contains(name)) {
+                event.set(name, EVENTS.readTree(parser));
+            } else {
+                parser.skipChildren();
             }
         }
-        if (texts.containsKey("stage")) {
+        if (event.has("stage")) {
             events++;
-            if (!texts.get("stage").equals("RequestReceived")) {
-                requests.accept(request(texts, parts));
+            if (!event.path("stage").asString("").equals("RequestReceived")) {
+                listener.accept(event);
             }
         }
-    }
-
-    private static Map<String, String> texts(JsonParser parser) {
-        Map<String, String> texts = new HashMap<>();
-        if (parser.currentToken() != JsonToken.START_OBJECT) {
-            parser.skipChildren();
-            return texts;
-        }
-        while (parser.nextToken() == JsonToken.PROPERTY_NAME) {
-            String name = parser.currentName();
-            parser.nextToken();
-            texts.put(name, text(parser));
-        }
-        return texts;
-    }
-
-    private static String text(JsonParser parser) {
-        String text = parser.currentToken().isScalarValue() ? parser.getValueAsString() : null;
-        parser.skipChildren();
-        return text == null ? "" : text;
-    }
-
-    private static AuditedRequest request(Map<String, String> texts, Map<String, Map<String, String>> parts) {
-        Map<String, String> user = parts.getOrDefault("impersonatedUser", parts.getOrDefault("user", Map.of()));
-        return new AuditedRequest(
-                user.getOrDefault("username", ""),
-                action(texts, parts.get("objectRef")),
-                outcome(
-                        parts.getOrDefault("responseStatus", Map.of()).getOrDefault("code", ""),
-                        parts.getOrDefault("annotations", Map.of())
-                                .getOrDefault("authorization.k8s.io/decision", "forbid")),
-                !texts.getOrDefault("stage", "").equals("ResponseStarted"),
-                texts.getOrDefault("stageTimestamp", ""));
-    }
-
-    private static Action action(Map<String, String> texts, @Nullable Map<String, String> object) {
-        String verb = texts.getOrDefault("verb", "");
-        if (object == null) {
-            return new Action.OnPath(verb, texts.getOrDefault("requestURI", "").split("\\?", 2)[0]);
-        }
-        String subresource = object.getOrDefault("subresource", "");
-        // Whoever may create an object may not be held to its name: the authorizer does not know it yet.
-        boolean isNameless = verb.equals("create") && subresource.isEmpty();
-        return new Action.OnResource(
-                verb,
-                object.getOrDefault("apiGroup", ""),
-                object.getOrDefault("resource", ""),
-                subresource,
-                object.getOrDefault("namespace", ""),
-                isNameless ? "" : object.getOrDefault("name", ""));
-    }
-
-    private static Outcome outcome(String code, String decision) {
-        if (code.equals(String.valueOf(FORBIDDEN))) {
-            return decision.equals("forbid") ? Outcome.FORBIDDEN : Outcome.REFUSED_LATER;
-        }
-        return code.equals(String.valueOf(CREATED)) ? Outcome.CREATED : Outcome.OTHER;
     }
 }

@@ -1,5 +1,6 @@
 package io.davit.app.rights;
 
+import io.davit.app.audit.AuditLog;
 import io.davit.app.client.Api;
 import io.davit.app.client.ClientException;
 import io.davit.model.json.Json;
@@ -65,7 +66,7 @@ public final class RightsComparison {
      */
     public String with(List<Path> logs, Form form) {
         Comparison comparison = new Comparison(account.user(), rights);
-        AuditLog log = new AuditLog(comparison::add);
+        AuditLog log = new AuditLog(AuditedRequest.FIELDS, event -> comparison.add(AuditedRequest.of(event)));
         logs.forEach(log::read);
         if (comparison.first().isEmpty() && comparison.requests() == 0) {
             throw new ClientException(
