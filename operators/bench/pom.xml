@@ -19,7 +19,7 @@
     </dependency>
     <dependency>
       <groupId>io.davit</groupId>
-      <artifactId>davit-webhook</artifactId>
+      <artifactId>davit-admission-webhooks</artifactId>
     </dependency>
     <dependency>
       <groupId>io.davit</groupId>

@@ -5,13 +5,16 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.function.ToDoubleFunction;
 
-/** How fast a webhook answers reviews, beside one that allows everything without a look at it. Both and their clients share this process. */
+/** How fast webhooks answer reviews, beside one that allows everything without a look at it. All and their clients share this process. */
 public final class ReviewBench {
 
+    private static final String RAW = "raw server";
     private static final int CLIENTS = 16;
     private static final int FIRST_TURNS = 4;
     private static final int TURNS = 5;
@@ -23,42 +26,58 @@ public final class ReviewBench {
     /**
      * The table.
      *
-     * @param webhook where it is asked
-     * @param review what it is asked, with its {@code uid} among the first words
-     * @param turn how long each is asked before the other is again
+     * @param webhooks where each is asked, by its title; all at one server
+     * @param review what they are asked, with its {@code uid} among the first words
+     * @param turn how long each is asked before the next one is
      */
-    public static String run(URI webhook, byte[] review, Duration turn, PrintStream progress) {
-        List<Measured> ours = new ArrayList<>();
-        List<Measured> theirs = new ArrayList<>();
+    public static String run(Map<String, URI> webhooks, byte[] review, Duration turn, PrintStream progress) {
+        Map<String, List<Measured>> turns = new LinkedHashMap<>();
         try (ReviewServer raw = new ReviewServer();
-                Target asked = target(webhook.resolve("/"));
+                Target asked = target(webhooks.values().iterator().next().resolve("/"));
                 Target beside = target(URI.create(raw.url()))) {
             for (int i = -FIRST_TURNS; i < TURNS; i++) {
                 progress.println(i < 0 ? "  warming up" : "  turn " + (i + 1));
-                Measured one =
-                        Load.run(asked.usage(), CLIENTS, turn, client -> asked.review(webhook.getPath(), review));
-                Measured other = Load.run(beside.usage(), CLIENTS, turn, client -> beside.review("/", review));
-                if (i >= 0) {
-                    ours.add(one);
-                    theirs.add(other);
+                if (i == 0) {
+                    turns.clear();
                 }
+                add(turns, RAW, Load.run(beside.usage(), CLIENTS, turn, client -> beside.review("/", review)));
+                webhooks.forEach((title, url) -> add(
+                        turns,
+                        title,
+                        Load.run(asked.usage(), CLIENTS, turn, client -> asked.review(url.getPath(), review))));
             }
         }
-        return String.format(Locale.ROOT, "%-38s %10s %12s %7s%n", "", "webhook", "raw server", "ratio")
-                + line("reviews per s, " + CLIENTS + " clients", ours, theirs, Measured::perSecond)
-                + line("half of them within, ms", ours, theirs, each -> each.percentile(HALF))
-                + line("99 % of them within, ms", ours, theirs, each -> each.percentile(MOST));
+        double rawRate = median(turns.getOrDefault(RAW, List.of()), Measured::perSecond);
+        StringBuilder table = new StringBuilder(String.format(
+                Locale.ROOT,
+                "%-28s %13s %7s %11s %9s%n",
+                CLIENTS + " clients",
+                "reviews per s",
+                "ratio",
+                "median, ms",
+                "99 %, ms"));
+        turns.forEach((title, measured) -> table.append(line(title, measured, rawRate)));
+        return table.toString();
+    }
+
+    private static void add(Map<String, List<Measured>> turns, String title, Measured measured) {
+        turns.computeIfAbsent(title, any -> new ArrayList<>()).add(measured);
     }
 
     private static Target target(URI address) {
         return new Target(address, "", null, CLIENTS, new Usage(List.of()));
     }
 
-    private static String line(
-            String title, List<Measured> ours, List<Measured> theirs, ToDoubleFunction<Measured> figure) {
-        double one = median(ours, figure);
-        double other = median(theirs, figure);
-        return String.format(Locale.ROOT, "%-38s %,10.1f %,12.1f %6.2f×%n", title, one, other, one / other);
+    private static String line(String title, List<Measured> turns, double rawRate) {
+        double rate = median(turns, Measured::perSecond);
+        return String.format(
+                Locale.ROOT,
+                "%-28s %,13.0f %6.2f× %11.1f %9.1f%n",
+                title,
+                rate,
+                rate / rawRate,
+                median(turns, each -> each.percentile(HALF)),
+                median(turns, each -> each.percentile(MOST)));
     }
 
     private static double median(List<Measured> turns, ToDoubleFunction<Measured> figure) {

@@ -12,6 +12,9 @@ import io.davit.webhook.review.AdmissionReviews;
 import io.davit.webhook.review.AdmissionWebhook;
 import io.davit.webhook.review.Constraints;
 import io.davit.webhook.review.Conversions;
+import io.davit.webhook.review.ReviewEndpoint;
+import io.davit.webhook.server.Question;
+import io.davit.webhook.server.Reply;
 import io.davit.webhook.server.ReviewLimits;
 import io.davit.webhook.server.ReviewServer;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -21,43 +24,74 @@ import java.io.PrintStream;
 import java.net.URI;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 
-/** Asks a check about a pod, over and over. */
+/** Asks a check, and sets of policies, about a pod, over and over. */
 public final class WebhookBench {
 
     private static final String HERE = "127.0.0.1";
+    private static final List<Size> SIZES = List.of(
+            new Size(100, ManyPolicies.READY_FOR_PODS),
+            new Size(1_000, ManyPolicies.READY_FOR_PODS),
+            new Size(100, 90));
+
+    private record Size(int all, int matching) {}
 
     private WebhookBench() {}
 
     /**
      * A table.
      *
-     * @param turn how long the check is asked before the server beside it is
+     * @param turn how long each is asked before the next one is
      * @param progress gets a line for each step
      */
     public static String run(Duration turn, PrintStream progress) throws IOException {
         List<AdmissionWebhook> webhooks =
                 AdmissionWebhook.of(Map.of(), Map.of(WebhookPlan.of(TaggedImages.class), new TaggedImages()));
+        Map<String, Function<Question, Reply>> asked = new LinkedHashMap<>();
+        asked.put("a @Check method", at(Paths.CHECK + webhooks.getFirst().name(), webhooks, List.of()));
+        for (Size size : SIZES) {
+            ReviewEndpoint policies = ManyPolicies.webhook(size.all(), size.matching());
+            asked.put(
+                    "%,d policies, %d match".formatted(size.all(), size.matching()),
+                    at(Paths.of(policies), List.of(), List.of(policies)));
+        }
+        return run(List.copyOf(asked.keySet()), List.copyOf(asked.values()), turn, progress);
+    }
+
+    private static Function<Question, Reply> at(
+            String path, List<AdmissionWebhook> webhooks, List<ReviewEndpoint> endpoints) {
         KubernetesJson json = new KubernetesJson();
-        ServerIdentity identity = ServerIdentity.create("bench", HostNames.of(List.of(HERE)), Clock.systemUTC());
         Answers answers = new Answers(
                 webhooks,
+                endpoints,
                 new AdmissionReviews(json.mapper(), Constraints.none()),
                 new Conversions(json.mapper()),
                 new SimpleMeterRegistry());
+        return question -> answers.apply(new Question(path, question.body()));
+    }
+
+    /** One server has them all, each at the path of its number. */
+    private static String run(
+            List<String> titles, List<Function<Question, Reply>> answers, Duration turn, PrintStream progress)
+            throws IOException {
+        ServerIdentity identity = ServerIdentity.create("bench", HostNames.of(List.of(HERE)), Clock.systemUTC());
         try (ReviewServer server = ReviewServer.start(
-                        HERE, 0, new ServingKeyManager(identity::serving), ReviewLimits.USUAL, answers);
+                        HERE,
+                        0,
+                        new ServingKeyManager(identity::serving),
+                        ReviewLimits.USUAL,
+                        question -> answers.get(Integer.parseInt(question.path().substring(1)))
+                                .apply(question));
                 InputStream review = WebhookBench.class.getResourceAsStream("review.json")) {
-            URI url = URI.create("https://%s:%d%s%s"
-                    .formatted(
-                            HERE,
-                            server.port(),
-                            Paths.CHECK,
-                            webhooks.getFirst().name()));
-            return ReviewBench.run(url, Objects.requireNonNull(review).readAllBytes(), turn, progress);
+            Map<String, URI> urls = new LinkedHashMap<>();
+            titles.forEach(title ->
+                    urls.put(title, URI.create("https://%s:%d/%d".formatted(HERE, server.port(), urls.size()))));
+            return ReviewBench.run(urls, Objects.requireNonNull(review).readAllBytes(), turn, progress);
         }
     }
 }

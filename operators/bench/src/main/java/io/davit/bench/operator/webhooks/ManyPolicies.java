@@ -1,0 +1,68 @@
+package io.davit.bench.operator.webhooks;
+
+import io.davit.admission.known.KnownObjects;
+import io.davit.admission.library.ReadyPolicies;
+import io.davit.admission.manifest.Manifest;
+import io.davit.admission.manifest.Manifests;
+import io.davit.admission.verdict.Action;
+import io.davit.admission.verdict.NoRights;
+import io.davit.admission.verdict.PolicyFiles;
+import io.davit.admission.verdict.PolicyObjects;
+import io.davit.admission.verdict.PolicySet;
+import io.davit.admission.webhook.PolicyWebhook;
+import io.davit.operator.Webhook.FailurePolicy;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.nio.charset.StandardCharsets;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** The policies of a large installation: all ready-made ones, and many of teams, for pods or for resources of their own. */
+final class ManyPolicies {
+
+    /** How many of the ready-made ones are about pods. */
+    static final int READY_FOR_PODS = 11;
+
+    private static final String OF_A_TEAM = """
+            apiVersion: admissionregistration.k8s.io/v1
+            kind: ValidatingAdmissionPolicy
+            metadata: {name: team-%1$d}
+            spec:
+              matchConstraints:
+                resourceRules:
+                - {apiGroups: ["*"], apiVersions: [v1], operations: [CREATE, UPDATE], resources: [%2$s]}
+              validations:
+              - expression: object.spec.containers.all(c, !c.image.startsWith('team-%1$d/'))
+            """;
+
+    private ManyPolicies() {}
+
+    /**
+     * They only warn, as some of them do about the pod that they are asked about.
+     *
+     * @param forPods how many of them match pods
+     */
+    static PolicyWebhook webhook(int count, int forPods) {
+        List<Manifest> manifests = new ArrayList<>(ReadyPolicies.chosen(
+                ReadyPolicies.names().stream().collect(Collectors.toMap(name -> name, name -> Action.Warn)),
+                Map.of("registries", "registry.example.com,ghcr.io/acme", "labels", "owner")));
+        for (int team = 0; team < count - ReadyPolicies.names().size(); team++) {
+            String resource = team < forPods - READY_FOR_PODS ? "pods" : "things" + team;
+            manifests.addAll(
+                    Manifests.read("teams", OF_A_TEAM.formatted(team, resource).getBytes(StandardCharsets.UTF_8)));
+        }
+        PolicySet policies = new PolicySet(
+                PolicyFiles.validated(PolicyObjects.allBound(manifests, Action.Warn), ReadyPolicies.JAVA),
+                ReadyPolicies.JAVA,
+                Clock.systemUTC());
+        KnownObjects known = new KnownObjects();
+        return PolicyWebhook.validating(
+                policies,
+                new PolicyWebhook.Lookups(known, known::namespace, user -> new NoRights(), version -> Optional.empty()),
+                FailurePolicy.Ignore,
+                new SimpleMeterRegistry());
+    }
+}
