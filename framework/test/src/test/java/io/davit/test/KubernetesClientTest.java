@@ -3,6 +3,7 @@ package io.davit.test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.davit.apiserver.threads.Workers;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.ConfigMapList;
@@ -24,6 +25,7 @@ import java.util.Locale;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
@@ -143,6 +145,12 @@ class KubernetesClientTest {
     @Test
     void watchesChanges() throws Exception {
         BlockingQueue<String> seen = new LinkedBlockingQueue<>();
+        // A server that is busy must not answer before it knows the state that the watch begins with.
+        client.configMaps().inNamespace(namespace).list();
+        long busyUntil = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(500);
+        for (int i = 0; i < 4 + Runtime.getRuntime().availableProcessors(); i++) {
+            Workers.SHORT.execute(() -> LockSupport.parkNanos(busyUntil - System.nanoTime()));
+        }
         try (Watch watch = client.configMaps().inNamespace(namespace).watch(new Watcher<ConfigMap>() {
             @Override
             public void eventReceived(Action action, ConfigMap object) {

@@ -73,6 +73,10 @@ final class WatchEndpoint {
                         options.allowWatchBookmarks(),
                         timeout(options))
                 .whenBegun(request.seat()::free);
+        return stream.prepare().then(Mono.defer(() -> answer(request, form, stream)));
+    }
+
+    private Mono<Void> answer(ApiRequest request, Negotiated form, WatchStream stream) {
         if (request.header("Upgrade").equalsIgnoreCase("websocket")) {
             return socket(request, form, stream);
         }

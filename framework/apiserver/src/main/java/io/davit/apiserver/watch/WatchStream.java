@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -29,6 +30,7 @@ import org.reactivestreams.Subscriber;
 import org.reactivestreams.Subscription;
 import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
 /**
@@ -60,6 +62,7 @@ public final class WatchStream {
     private final Duration timeout;
     private final LongAdder sent;
     private Runnable whenBegun = () -> {};
+    private volatile ObjectCache.@Nullable Snapshot present;
 
     /**
      * Where a watch begins.
@@ -95,6 +98,29 @@ public final class WatchStream {
     public WatchStream whenBegun(Runnable listener) {
         whenBegun = listener;
         return this;
+    }
+
+    /**
+     * Fixes the state that the watch begins with. Answer only then: what a client changes once its watch is answered has to come as a change. A failure is left
+     * for the stream to tell.
+     */
+    public Mono<Void> prepare() {
+        if (!start.initial()) {
+            return Mono.empty();
+        }
+        return Mono.fromFuture(() -> CompletableFuture.runAsync(this::list, workers()))
+                .onErrorComplete(RuntimeException.class);
+    }
+
+    private void list() {
+        ObjectCache cache = served.stored().cache();
+        if (start.notBefore() <= cache.revision()) {
+            present = cache.list(under, null, 0, selection);
+        }
+    }
+
+    private Executor workers() {
+        return served.stored().isCached() ? Workers.SHORT : Workers.LONG;
     }
 
     /** Frame by frame. */
@@ -136,7 +162,7 @@ public final class WatchStream {
 
         void begin() {
             subscriber.onSubscribe(this);
-            (served.stored().isCached() ? Workers.SHORT : Workers.LONG).execute(this::open);
+            workers().execute(this::open);
         }
 
         private void open() {
@@ -165,7 +191,11 @@ public final class WatchStream {
         private void open(ObjectCache cache) {
             try {
                 if (start.initial()) {
-                    ObjectCache.Start begun = cache.listAndWatch(under, selection, this::wake);
+                    ObjectCache.Snapshot listed = present;
+                    present = null;
+                    ObjectCache.Start begun = listed == null
+                            ? cache.listAndWatch(under, selection, this::wake)
+                            : new ObjectCache.Start(listed, cache.watch(listed.revision(), this::wake));
                     watcher = begun.watcher();
                     if (served.waits()) {
                         // converted together, and remembered
