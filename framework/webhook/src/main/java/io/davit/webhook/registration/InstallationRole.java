@@ -5,6 +5,8 @@ import io.fabric8.kubernetes.api.model.rbac.ClusterRole;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.net.HttpURLConnection;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** The ClusterRole of the webhooks stands for their installation when one of its objects has to be created again. */
 public final class InstallationRole {
@@ -12,7 +14,7 @@ public final class InstallationRole {
     private InstallationRole() {}
 
     /**
-     * Gives an object the role's labels and annotations, so that Helm knows it, and the role as its owner, so that it does not outlive an uninstall that is
+     * Gives an object the role's marks by which Helm knows what is its own, and the role as its owner, so that it does not outlive an uninstall that is
      * under way. Without such a role, or the right to read it, the object stays as it is.
      *
      * @param name of the role
@@ -21,8 +23,8 @@ public final class InstallationRole {
         try {
             ClusterRole role = client.rbac().clusterRoles().withName(name).get();
             if (role != null) {
-                object.getMetadata().setLabels(role.getMetadata().getLabels());
-                object.getMetadata().setAnnotations(role.getMetadata().getAnnotations());
+                object.getMetadata().setLabels(ownership(role.getMetadata().getLabels()));
+                object.getMetadata().setAnnotations(ownership(role.getMetadata().getAnnotations()));
                 object.addOwnerReference(role);
             }
         } catch (KubernetesClientException e) {
@@ -30,5 +32,12 @@ public final class InstallationRole {
                 throw e;
             }
         }
+    }
+
+    /** Not the others: Helm's next upgrade would find a conflict in one that names a version. */
+    private static Map<String, String> ownership(Map<String, String> marks) {
+        Map<String, String> kept = new TreeMap<>(marks);
+        kept.keySet().removeIf(key -> !key.equals("app.kubernetes.io/managed-by") && !key.startsWith("meta.helm.sh/"));
+        return kept;
     }
 }
