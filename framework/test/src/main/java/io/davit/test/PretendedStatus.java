@@ -151,6 +151,7 @@ final class PretendedStatus {
                 .addNewCondition()
                 .withType("Complete")
                 .withStatus("True")
+                .withLastTransitionTime(now())
                 .endCondition()
                 .build();
     }

@@ -66,6 +66,7 @@ record Outcome(
             }
             if (!binder.bind(pod, profile, node)) {
                 placement.undo(pod);
+                return Next.after(SOON); // unless it is gone or bound by then
             }
             return Next.change();
         } catch (Failure e) {

@@ -17,9 +17,14 @@ public final class GeneratedName {
 
     /** The prefix, cut where the name would become too long for a label, and the random part. */
     public static String from(String prefix) {
+        return from(prefix, RANDOM);
+    }
+
+    /** The same with a random part that the caller can repeat. */
+    public static String from(String prefix, RandomGenerator random) {
         StringBuilder name = new StringBuilder(prefix.length() > PREFIX_MAX ? prefix.substring(0, PREFIX_MAX) : prefix);
         for (int i = 0; i < SUFFIX; i++) {
-            name.append(ALPHABET.charAt(RANDOM.nextInt(ALPHABET.length())));
+            name.append(ALPHABET.charAt(random.nextInt(ALPHABET.length())));
         }
         return name.toString();
     }

@@ -1,5 +1,6 @@
 package io.davit.controllers.accounts;
 
+import io.davit.controllers.workloads.Writer;
 import io.davit.operator.runtime.controller.Cluster;
 import io.davit.operator.runtime.watch.Key;
 import io.davit.operator.runtime.watch.Watched;
@@ -30,12 +31,7 @@ final class ActiveNamespaces {
         try {
             cluster.client().resource(object).create();
         } catch (KubernetesClientException e) {
-            boolean terminating = e.getCode() == 403
-                    && e.getStatus() != null
-                    && e.getStatus().getDetails() != null
-                    && e.getStatus().getDetails().getCauses().stream()
-                            .anyMatch(cause -> "NamespaceTerminating".equals(cause.getReason()));
-            if (e.getCode() != 409 && e.getCode() != 404 && !terminating) {
+            if (!Writer.isTaken(e) && e.getCode() != 404 && !Writer.isNamespaceEnding(e)) {
                 throw e;
             }
         }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.controllers.workloads.Owners;
 import io.davit.controllers.workloads.Writer;
+import io.davit.model.name.GeneratedName;
 import io.davit.operator.runtime.api.Kind;
 import io.davit.operator.runtime.controller.Cluster;
 import io.davit.operator.runtime.event.EventRecorder;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Random;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -125,7 +127,7 @@ final class ClaimMaker {
         try {
             return Optional.of(writer.create(claim(pod, entry, template.get())));
         } catch (KubernetesClientException e) {
-            if (!Writer.isNamespaceEnding(e)) {
+            if (!Writer.isNamespaceEnding(e) && !Writer.isTaken(e)) {
                 fail(pod, entry, "create ResourceClaim : " + e.getMessage());
             }
             throw e;
@@ -144,10 +146,14 @@ final class ClaimMaker {
 
     private static ResourceClaim claim(Pod pod, PodResourceClaim entry, ResourceClaimTemplate template) {
         ObjectMeta given = Objects.requireNonNullElseGet(template.getSpec().getMetadata(), ObjectMeta::new);
+        String prefix = prefix(pod.getMetadata().getName(), entry.getName());
+        // The same name at each try: a request whose answer was lost must not leave a second claim.
+        Random suffix = new Random(Objects.hash(pod.getMetadata().getUid(), entry.getName()));
         return new ResourceClaimBuilder()
                 .withNewMetadata()
                 .withNamespace(pod.getMetadata().getNamespace())
-                .withGenerateName(prefix(pod.getMetadata().getName(), entry.getName()))
+                .withGenerateName(prefix)
+                .withName(GeneratedName.from(prefix, suffix))
                 .withLabels(given.getLabels())
                 .withAnnotations(given.getAnnotations())
                 .addToAnnotations(ENTRY, entry.getName())

@@ -9,6 +9,7 @@ import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.batch.v1.JobCondition;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -55,6 +56,7 @@ public final class FinishedJobs implements Controller {
                                 && (condition.getType().equals("Complete")
                                         || condition.getType().equals("Failed")))
                         .map(JobCondition::getLastTransitionTime)
+                        .filter(Objects::nonNull)
                         .findFirst()
                         .map(finished -> Instant.parse(finished).plusSeconds(seconds));
     }

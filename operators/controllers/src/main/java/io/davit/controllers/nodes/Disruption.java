@@ -70,8 +70,8 @@ final class Disruption {
             }
             cluster.api().tell("DELETE", path, JSON, options);
         } catch (KubernetesClientException e) {
-            if (e.getCode() != 404 && e.getCode() != 409) {
-                throw e; // else it is gone, or another one has its name
+            if (!cluster.api().isGone(pod, e)) {
+                throw e;
             }
         }
     }

@@ -1,6 +1,7 @@
 package io.davit.controllers.volumes;
 
 import io.davit.controllers.resources.AllObjects;
+import io.davit.controllers.workloads.Writer;
 import io.davit.operator.runtime.controller.Cluster;
 import io.davit.operator.runtime.controller.Controller;
 import io.davit.operator.runtime.discovery.ServerResource;
@@ -59,13 +60,13 @@ public final class ClaimProtection implements Controller {
             }
         });
         UsedClaims used = new UsedClaims(cluster);
-        return watching.beside(key -> {
+        return watching.beside(Writer.retrying(key -> {
             Optional<PersistentVolumeClaim> deleted =
                     claims.get(key).filter(claim -> Finalizers.blocks(claim, FINALIZER));
             if (deleted.isPresent() && !used.contain(key)) {
                 Finalizers.remove(cluster, deleted.get(), FINALIZER);
             }
             return Next.change();
-        });
+        }));
     }
 }

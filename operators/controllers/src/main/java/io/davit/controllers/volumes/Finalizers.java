@@ -24,7 +24,7 @@ final class Finalizers {
                 && object.getMetadata().getFinalizers().contains(finalizer);
     }
 
-    /** Removes one. If the object changes meanwhile, that change is to be reported, and the next reconcile looks again. */
+    /** Removes one. A conflict is thrown: see {@link io.davit.controllers.workloads.Writer#retrying}. */
     static <T extends HasMetadata> void remove(Cluster cluster, T object, String finalizer) {
         ObjectMeta meta = object.getMetadata();
         String path = Kind.of(object).path(meta.getNamespace(), meta.getName());
@@ -43,7 +43,7 @@ final class Finalizers {
             metadata.set("finalizers", left);
             cluster.api().send("PUT", path, JSON, present, JsonNode.class);
         } catch (KubernetesClientException e) {
-            if (e.getCode() != 404 && e.getCode() != 409) {
+            if (e.getCode() != 404) {
                 throw e;
             }
         }

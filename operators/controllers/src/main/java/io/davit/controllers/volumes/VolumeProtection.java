@@ -1,5 +1,6 @@
 package io.davit.controllers.volumes;
 
+import io.davit.controllers.workloads.Writer;
 import io.davit.operator.runtime.controller.Cluster;
 import io.davit.operator.runtime.controller.Controller;
 import io.davit.operator.runtime.watch.Key;
@@ -20,12 +21,12 @@ public final class VolumeProtection implements Controller {
     public Reconcile start(Cluster cluster) {
         Watched<PersistentVolume> volumes =
                 cluster.watch(PersistentVolume.class, volume -> isFree(volume) ? Key.of(volume) : null);
-        return key -> {
+        return Writer.retrying(key -> {
             volumes.get(key)
                     .filter(VolumeProtection::isFree)
                     .ifPresent(volume -> Finalizers.remove(cluster, volume, FINALIZER));
             return Next.change();
-        };
+        });
     }
 
     private static boolean isFree(PersistentVolume volume) {

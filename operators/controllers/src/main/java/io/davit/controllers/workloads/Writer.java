@@ -108,7 +108,7 @@ public final class Writer {
         try {
             return Optional.of(api.send("DELETE", path(object), JSON, options, JsonNode.class));
         } catch (KubernetesClientException e) {
-            if (e.getCode() == 404 || e.getCode() == 409) {
+            if (api.isGone(object, e)) {
                 return Optional.empty();
             }
             throw e;

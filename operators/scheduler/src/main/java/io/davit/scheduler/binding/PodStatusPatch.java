@@ -78,8 +78,8 @@ public final class PodStatusPatch {
         try {
             cluster.api().send("PATCH", path + "/status", TYPE, patch, JsonNode.class);
         } catch (KubernetesClientException e) {
-            if (e.getCode() != 404 && e.getCode() != 409) {
-                throw e; // else it is gone, or another one of its name is there
+            if (!cluster.api().isGone(pod, e)) {
+                throw e;
             }
         }
     }

@@ -53,8 +53,8 @@ public final class Victims {
         try {
             cluster.api().send("DELETE", path, "application/json", options, JsonNode.class);
         } catch (KubernetesClientException e) {
-            if (e.getCode() != 404 && e.getCode() != 409) {
-                throw e; // else it is gone already
+            if (!cluster.api().isGone(victim, e)) {
+                throw e;
             }
         }
     }

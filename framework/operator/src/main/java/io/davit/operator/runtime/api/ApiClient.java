@@ -108,11 +108,15 @@ public final class ApiClient {
         try {
             send("DELETE", Kind.of(object).path(meta.getNamespace(), meta.getName()), JSON, options, JsonNode.class);
         } catch (KubernetesClientException e) {
-            // A conflict is no sign that it was replaced: servers refuse deletions for other reasons, too.
-            if (e.getCode() != 404 && (e.getCode() != 409 || exists(object))) {
+            if (!isGone(object, e)) {
                 throw e;
             }
         }
+    }
+
+    /** Whether a write was refused because its object is gone or replaced. A conflict alone is no sign of that, so the server is asked. */
+    public boolean isGone(HasMetadata object, KubernetesClientException refusal) {
+        return refusal.getCode() == 404 || (refusal.getCode() == 409 && !exists(object));
     }
 
     private boolean exists(HasMetadata object) {
