@@ -108,6 +108,22 @@
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
+    <!-- explorations of the controllers' faults; without davit-operator-test, whose controllers would do their work -->
+    <dependency>
+      <groupId>io.davit</groupId>
+      <artifactId>davit-test</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-test</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-test</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

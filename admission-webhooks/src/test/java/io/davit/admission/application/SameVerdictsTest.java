@@ -117,7 +117,8 @@ class SameVerdictsTest {
                     objects.add(example.object());
                 });
         RandomWorkloads random = new RandomWorkloads(1);
-        for (int i = 0; i < GENERATED; i++) {
+        // Some combinations are invalid.
+        for (int i = 0; i < GENERATED + GENERATED / 20; i++) {
             objects.add(random.any(NAMESPACES.get(i % NAMESPACES.size())));
         }
         return objects;

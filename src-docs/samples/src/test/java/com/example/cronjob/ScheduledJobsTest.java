@@ -4,11 +4,13 @@ import static io.davit.operator.Resources.name;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.davit.test.ExploreFaults;
 import io.davit.test.OperatorTest;
 import io.davit.test.TestCluster;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 @OperatorTest(CronJobs.class)
 class ScheduledJobsTest {
@@ -23,6 +25,14 @@ class ScheduledJobsTest {
               jobTemplate:
                 spec: {template: {spec: {restartPolicy: Never, containers: [{name: report, image: busybox}]}}}
             """;
+
+    @ExploreFaults
+    @EnabledIfSystemProperty(named = "davit.faults", matches = "all")
+    void startOnceWhateverGoesWrong(TestCluster cluster) {
+        cluster.apply(REPORT.replace("*/5 * * * *", "0 0 * * *"));
+        cluster.advance(Duration.ofDays(1));
+        cluster.await(CronJob.class, "report", it -> it.getStatus().active().size() == 1);
+    }
 
     @Test
     void runOneAfterAnother(TestCluster cluster) {

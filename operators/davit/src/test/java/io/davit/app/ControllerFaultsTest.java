@@ -1,0 +1,506 @@
+package io.davit.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.davit.operator.runtime.controller.Controller;
+import io.davit.test.ExploreFaults;
+import io.davit.test.OperatorTest;
+import io.davit.test.TestCluster;
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.DeletionPropagation;
+import io.fabric8.kubernetes.api.model.Endpoints;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Namespace;
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.PersistentVolume;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.ReplicationController;
+import io.fabric8.kubernetes.api.model.ResourceQuota;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.ServiceAccount;
+import io.fabric8.kubernetes.api.model.apps.DaemonSet;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import io.fabric8.kubernetes.api.model.certificates.v1.CertificateSigningRequest;
+import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
+import io.fabric8.kubernetes.api.model.flowcontrol.v1.FlowSchema;
+import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
+import io.fabric8.kubernetes.api.model.rbac.ClusterRole;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.test.context.ContextConfiguration;
+
+/** Each controller of {@code davit up} dies, is refused and hears late at each of its writes, and ends as it does without that. */
+@OperatorTest
+@ContextConfiguration(classes = Running.Application.class)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class ControllerFaultsTest {
+
+    /** Those that look into all namespaces run before others have left objects there. */
+    private static final int EARLY = 1;
+
+    private static final int LAST = Integer.MAX_VALUE;
+
+    private static final String POD_SPEC = "containers: [{name: main, image: 'web:1'}]";
+    private static final String TEMPLATE = "template: {metadata: {labels: {app: web}}, spec: {" + POD_SPEC + "}}";
+    private static final String OF_PODS = "selector: {matchLabels: {app: web}}, " + TEMPLATE;
+    private static final String JOB_SPEC = "template: {spec: {restartPolicy: Never, " + POD_SPEC + "}}";
+    private static final String CLAIM_SPEC = "accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}";
+    private static final String READY =
+            "{phase: Running, podIP: 10.244.0.1, conditions: [{type: Ready, status: 'True'}]}";
+    private static final String KUBELETS_REQUEST = """
+            -----BEGIN CERTIFICATE REQUEST-----
+            MIHtMIGTAgEAMDExFTATBgNVBAoMDHN5c3RlbTpub2RlczEYMBYGA1UEAwwPc3lz
+            dGVtOm5vZGU6b25lMFkwEwYHKoZIzj0CAQYIKoZIzj0DAQcDQgAEJ+QNaci3Djne
+            4IUbnERNkyOwniVC7z/woEFbnE2tdwMM2hf3dxHWM+p6pB3Z8lKduRlMcJpj4gMO
+            rPwkr2F6paAAMAoGCCqGSM49BAMCA0kAMEYCIQDUPiWWtIQmE9domXHCiLcidJaa
+            9PbICzSxbWN0WYaA5gIhANO6BaNHfluFYWSRywqJ806/LBizP9AOpoYBTh138dO0
+            -----END CERTIFICATE REQUEST-----
+            """;
+
+    @Autowired
+    private TestCluster cluster;
+
+    @BeforeAll
+    static void settle(TestCluster cluster) {
+        cluster.awaitQuiet();
+    }
+
+    @Test
+    void everyControllerIsExplored() {
+        assertThat(Stream.of(ControllerFaultsTest.class.getDeclaredMethods())
+                        .flatMap(method -> Stream.ofNullable(method.getAnnotation(Running.class)))
+                        .flatMap(running -> Stream.of(running.value())))
+                .hasSameElementsAs(
+                        ControllerNames.known().stream().map(Controller::name).toList());
+    }
+
+    @Order(0)
+    @ExploreFaults
+    @Running("namespace-controller")
+    void aNamespaceIsEmptied() {
+        Namespace doomed = (Namespace) apply("v1", "Namespace", cluster.namespace() + "-doomed", "");
+        cluster.in(doomed.getMetadata().getName()).apply("apiVersion: v1\nkind: ConfigMap\nmetadata: {name: content}");
+        cluster.delete(doomed);
+        cluster.awaitGone(doomed);
+    }
+
+    @Order(EARLY)
+    @ExploreFaults
+    @Running("garbage-collector-controller")
+    void dependentsGoOrStay(KubernetesClient client) {
+        for (DeletionPropagation policy : DeletionPropagation.values()) {
+            String name = policy.name().toLowerCase(Locale.ROOT);
+            HasMetadata owner = apply("v1", "ConfigMap", name, "");
+            cluster.apply("""
+                    apiVersion: v1
+                    kind: Secret
+                    metadata:
+                      name: %1$s
+                      ownerReferences: [{apiVersion: v1, kind: ConfigMap, name: %1$s, uid: %2$s, blockOwnerDeletion: true}]
+                    """.formatted(name, owner.getMetadata().getUid()));
+            cluster.awaitQuiet();
+            client.resource(owner).withPropagationPolicy(policy).delete();
+            cluster.awaitGone(owner);
+        }
+        until(Duration.ZERO, () -> cluster.list(Secret.class).size() == 1);
+    }
+
+    @Order(EARLY)
+    @ExploreFaults
+    @Running("resourcequota-controller")
+    void aQuotaIsCounted() {
+        HasMetadata counted = apply("v1", "ConfigMap", "counted", "");
+        apply("v1", "ResourceQuota", "quota", "spec: {hard: {configmaps: 5}}");
+        cluster.await(
+                ResourceQuota.class,
+                "quota",
+                it -> it.getStatus().getUsed().get("configmaps").getAmount().equals("1"));
+        cluster.delete(counted);
+        cluster.await(
+                ResourceQuota.class,
+                "quota",
+                it -> it.getStatus().getUsed().get("configmaps").getAmount().equals("0"));
+    }
+
+    @Order(EARLY)
+    @ExploreFaults
+    @Running({
+        "persistentvolume-binder-controller",
+        "persistentvolume-protection-controller",
+        "persistentvolumeclaim-protection-controller"
+    })
+    void aClaimIsBoundAndReleased() {
+        HasMetadata volume = apply(
+                "v1",
+                "PersistentVolume",
+                "disk",
+                "spec: {accessModes: [ReadWriteOnce], capacity: {storage: 1Gi}, hostPath: {path: /data}}");
+        cluster.await(
+                PersistentVolume.class, "disk", it -> it.getStatus().getPhase().equals("Available"));
+        HasMetadata claim = apply("v1", "PersistentVolumeClaim", "data", "spec: {" + CLAIM_SPEC + "}");
+        cluster.await(
+                PersistentVolumeClaim.class,
+                "data",
+                it -> it.getStatus().getPhase().equals("Bound"));
+        cluster.delete(claim);
+        cluster.await(
+                PersistentVolume.class, "disk", it -> it.getStatus().getPhase().equals("Released"));
+        cluster.delete(volume);
+        cluster.awaitGone(volume);
+    }
+
+    @ExploreFaults
+    @Running({"serviceaccount-controller", "root-ca-certificate-publisher-controller", "serviceaccount-token-controller"
+    })
+    void aNamespaceGetsWhatEachHas() {
+        cluster.await(ConfigMap.class, "kube-root-ca.crt");
+        cluster.await(ServiceAccount.class, "default");
+        cluster.apply(token("default"));
+        cluster.await(Secret.class, "token", it -> it.getData().containsKey("token"));
+    }
+
+    @ExploreFaults
+    @Running("clusterrole-aggregation-controller")
+    void rolesAreAggregated() {
+        cluster.apply("""
+                apiVersion: rbac.authorization.k8s.io/v1
+                kind: ClusterRole
+                metadata: {name: part, labels: {of: whole}}
+                rules: [{apiGroups: [""], resources: [pods], verbs: [get]}]
+                """);
+        apply(
+                "rbac.authorization.k8s.io/v1",
+                "ClusterRole",
+                "whole",
+                "aggregationRule: {clusterRoleSelectors: [{matchLabels: {of: whole}}]}");
+        cluster.await(ClusterRole.class, "whole", it -> it.getRules().size() == 1);
+    }
+
+    @ExploreFaults
+    @Running("flowschema-status-controller")
+    void aFlowSchemaDangles() {
+        apply(
+                "flowcontrol.apiserver.k8s.io/v1",
+                "FlowSchema",
+                "lost",
+                "spec: {priorityLevelConfiguration: {name: missing}}");
+        cluster.await(
+                FlowSchema.class,
+                "lost",
+                it -> it.getStatus().getConditions().getFirst().getStatus().equals("True"));
+    }
+
+    @ExploreFaults
+    @Running({
+        "certificatesigningrequest-approving-controller",
+        "certificatesigningrequest-signing-controller",
+        "certificatesigningrequest-cleaner-controller"
+    })
+    void aKubeletGetsItsCertificate() {
+        HasMetadata request = apply(
+                "certificates.k8s.io/v1",
+                "CertificateSigningRequest",
+                "kubelet",
+                "spec: {signerName: kubernetes.io/kube-apiserver-client-kubelet, usages: [digital signature, client auth], request: %s}"
+                        .formatted(Base64.getEncoder()
+                                .encodeToString(KUBELETS_REQUEST.getBytes(StandardCharsets.US_ASCII))));
+        cluster.await(
+                CertificateSigningRequest.class, "kubelet", it -> it.getStatus().getCertificate() != null);
+        cluster.advance(Duration.ofHours(2));
+        cluster.awaitGone(request);
+    }
+
+    @ExploreFaults
+    @Running("deployment-controller")
+    void aDeploymentRollsOut(KubernetesClient client) {
+        for (String image : List.of("web:1", "web:2")) {
+            apply("apps/v1", "Deployment", "web", "spec: {" + OF_PODS.replace("web:1", image) + "}");
+            until(Duration.ZERO, () -> {
+                // As the controller of ReplicaSets would.
+                cluster.list(ReplicaSet.class)
+                        .forEach(set -> setStatus(
+                                client,
+                                set,
+                                "{observedGeneration: %d, replicas: %2$d, readyReplicas: %2$d, availableReplicas: %2$d}"
+                                        .formatted(
+                                                set.getMetadata().getGeneration(),
+                                                set.getSpec().getReplicas())));
+                Deployment web = cluster.get(Deployment.class, "web");
+                return web.getMetadata().getGeneration().equals(web.getStatus().getObservedGeneration())
+                        && Objects.equals(
+                                web.getStatus().getReplicas(), web.getStatus().getUpdatedReplicas())
+                        && web.getStatus().getConditions().stream()
+                                .anyMatch(each -> "NewReplicaSetAvailable".equals(each.getReason()));
+            });
+        }
+    }
+
+    @ExploreFaults
+    @Running(value = "replicaset-controller", always = true)
+    void aReplicaSetHasItsPodsOnce() {
+        apply("apps/v1", "ReplicaSet", "web", "spec: {replicas: 2, " + OF_PODS + "}");
+        cluster.await(ReplicaSet.class, "web", it -> it.getStatus().getReplicas() == 2);
+    }
+
+    @ExploreFaults
+    @Running("replicationcontroller-controller")
+    void aReplicationControllerShrinks() {
+        for (int replicas : List.of(2, 1)) {
+            apply("v1", "ReplicationController", "web", "spec: {replicas: " + replicas + ", " + TEMPLATE + "}");
+            cluster.await(
+                    ReplicationController.class, "web", it -> it.getStatus().getReplicas() == replicas);
+        }
+    }
+
+    @ExploreFaults
+    @Running("statefulset-controller")
+    void aStatefulSetStartsInOrder(KubernetesClient client) {
+        apply(
+                "apps/v1",
+                "StatefulSet",
+                "db",
+                "spec: {replicas: 2, volumeClaimTemplates: [{metadata: {name: data}, spec: {" + CLAIM_SPEC + "}}], "
+                        + OF_PODS + "}");
+        setStatus(client, cluster.await(Pod.class, "db-0"), READY);
+        cluster.await(StatefulSet.class, "db", it -> it.getStatus().getReplicas() == 2);
+    }
+
+    @ExploreFaults
+    @Running("daemonset-controller")
+    void aDaemonSetHasOnePodOnANode(KubernetesClient client) {
+        node(client);
+        apply("apps/v1", "DaemonSet", "agent", "spec: {" + OF_PODS + "}");
+        cluster.await(DaemonSet.class, "agent", it -> it.getStatus().getCurrentNumberScheduled() == 1);
+    }
+
+    @ExploreFaults
+    @Running("job-controller")
+    void aJobCountsItsPodOnce(KubernetesClient client) {
+        apply("batch/v1", "Job", "once", "spec: {" + JOB_SPEC + "}");
+        cluster.await(Job.class, "once", it -> it.getStatus().getActive() == 1);
+        setStatus(client, cluster.list(Pod.class).getFirst(), "{phase: Succeeded}");
+        cluster.await(Job.class, "once", it -> it.getStatus().getCompletionTime() != null);
+    }
+
+    @ExploreFaults
+    @Running("ttl-after-finished-controller")
+    void aFinishedJobGoes() {
+        apply("batch/v1", "Job", "once", "spec: {ttlSecondsAfterFinished: 600, " + JOB_SPEC + "}");
+        cluster.pretendReady(Job.class, "once");
+        until(
+                Duration.ofMinutes(6),
+                () -> cluster.find(Job.class, "once")
+                        .map(HasMetadata::isMarkedForDeletion)
+                        .orElse(true));
+    }
+
+    @ExploreFaults
+    @Running("cronjob-controller")
+    void aCronJobStartsOneRun() {
+        apply(
+                "batch/v1",
+                "CronJob",
+                "daily",
+                "spec: {schedule: '@daily', concurrencyPolicy: Forbid, jobTemplate: {spec: {" + JOB_SPEC + "}}}");
+        cluster.advance(Duration.ofDays(1));
+        cluster.await(CronJob.class, "daily", it -> it.getStatus().getLastScheduleTime() != null);
+    }
+
+    @ExploreFaults
+    @Running({"endpoints-controller", "endpointslice-controller"})
+    void aServiceGetsItsEndpoints(KubernetesClient client) {
+        node(client);
+        setStatus(client, pod("nodeName: one"), READY);
+        apply("v1", "Service", "web", "spec: {selector: {app: web}, ports: [{port: 80}]}");
+        cluster.await(Endpoints.class, "web", it -> it.getSubsets().size() == 1);
+        until(Duration.ZERO, () -> !cluster.list(EndpointSlice.class).isEmpty());
+    }
+
+    @ExploreFaults
+    @Running("endpointslice-mirroring-controller")
+    void endpointsAreMirrored() {
+        apply("v1", "Service", "outside", "spec: {ports: [{port: 80}]}");
+        apply("v1", "Endpoints", "outside", "subsets: [{addresses: [{ip: 192.0.2.1}], ports: [{port: 80}]}]");
+        until(Duration.ZERO, () -> !cluster.list(EndpointSlice.class).isEmpty());
+    }
+
+    @ExploreFaults
+    @Running("disruption-controller")
+    void aBudgetCountsItsPods(KubernetesClient client) {
+        setStatus(client, pod(""), READY);
+        apply(
+                "policy/v1",
+                "PodDisruptionBudget",
+                "web",
+                "spec: {minAvailable: 0, selector: {matchLabels: {app: web}}}");
+        cluster.await(PodDisruptionBudget.class, "web", it -> it.getStatus().getDisruptionsAllowed() == 1);
+    }
+
+    @ExploreFaults
+    @Running({"ephemeral-volume-controller", "resourceclaim-controller"})
+    void aPodGetsItsClaims() {
+        apply(
+                "resource.k8s.io/v1",
+                "ResourceClaimTemplate",
+                "gpu",
+                "spec: {spec: {devices: {requests: [{name: gpu, exactly: {deviceClassName: gpu}}]}}}");
+        pod(
+                "resourceClaims: [{name: gpu, resourceClaimTemplateName: gpu}], volumes: [{name: scratch, ephemeral: {volumeClaimTemplate: {spec: {"
+                        + CLAIM_SPEC + "}}}}]");
+        cluster.await(PersistentVolumeClaim.class, "web-scratch");
+        cluster.await(
+                Pod.class,
+                "web",
+                it -> it.getStatus().getResourceClaimStatuses().size() == 1);
+    }
+
+    @ExploreFaults
+    @Running({"node-lifecycle-controller", "ttl-controller"})
+    void aSilentNodeIsTainted(KubernetesClient client) {
+        node(client);
+        cluster.await(
+                Node.class, "one", it -> it.getMetadata().getAnnotations().containsKey("node.alpha.kubernetes.io/ttl"));
+        until(
+                Duration.ofSeconds(30),
+                () -> cluster.get(Node.class, "one").getSpec().getTaints().stream()
+                        .anyMatch(taint -> taint.getEffect().equals("NoSchedule")));
+    }
+
+    @ExploreFaults
+    @Running("taint-eviction-controller")
+    void aTaintEvicts() {
+        apply("v1", "Node", "one", "spec: {taints: [{key: broken, effect: NoExecute}]}");
+        pod("nodeName: one");
+        cluster.await(Pod.class, "web", HasMetadata::isMarkedForDeletion);
+    }
+
+    @ExploreFaults
+    @Running({"pod-garbage-collector-controller", "persistentvolume-attach-detach-controller"})
+    void whatWasOnALostNodeGoes() {
+        HasMetadata attachment = apply(
+                "storage.k8s.io/v1",
+                "VolumeAttachment",
+                "disk",
+                "spec: {attacher: example.com, nodeName: lost, source: {persistentVolumeName: disk}}");
+        cluster.awaitGone(attachment);
+        pod("nodeName: lost");
+        until(Duration.ofSeconds(30), () -> cluster.list(Pod.class).isEmpty());
+    }
+
+    @ExploreFaults
+    @Running("scheduler")
+    void aPodWaitsForANodeAndIsBound(KubernetesClient client) {
+        pod("");
+        cluster.await(
+                Pod.class,
+                "web",
+                it -> it.getStatus().getConditions().getFirst().getReason().equals("Unschedulable"));
+        node(client);
+        cluster.await(Pod.class, "web", it -> it.getSpec().getNodeName().equals("one"));
+    }
+
+    @ExploreFaults
+    @Running("horizontal-pod-autoscaler-controller")
+    void anAutoscalerKeepsItsBounds() {
+        apply("apps/v1", "Deployment", "web", "spec: {replicas: 5, " + OF_PODS + "}");
+        HasMetadata autoscaler = apply(
+                "autoscaling/v2",
+                "HorizontalPodAutoscaler",
+                "web",
+                "spec: {maxReplicas: 3, scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web}}");
+        cluster.await(Deployment.class, "web", it -> it.getSpec().getReplicas() == 3);
+        cluster.awaitQuiet();
+        // Its status is a second write: a process that dies before it leaves no lastScaleTime.
+        cluster.delete(autoscaler);
+    }
+
+    /** It moves the clock by years. */
+    @Order(LAST)
+    @ExploreFaults
+    @Running("legacy-serviceaccount-token-cleaner-controller")
+    void anUnusedTokenIsRefused() {
+        cluster.in("kube-system").apply("""
+                apiVersion: v1
+                kind: ConfigMap
+                metadata: {name: kube-apiserver-legacy-service-account-token-tracking}
+                data: {since: "2020-01-01"}
+                """);
+        apply("v1", "ServiceAccount", "old", "secrets: [{name: token}]");
+        cluster.apply(token("old"));
+        cluster.awaitQuiet();
+        cluster.advance(Duration.ofDays(370));
+        cluster.await(
+                Secret.class,
+                "token",
+                it -> it.getMetadata().getLabels().containsKey("kubernetes.io/legacy-token-invalid-since"));
+    }
+
+    /** Lets the controllers come to rest and moves the clock by a step, until something holds. */
+    private void until(Duration step, BooleanSupplier condition) {
+        for (int steps = 0; steps < 200; steps++) {
+            cluster.awaitQuiet();
+            if (condition.getAsBoolean()) {
+                return;
+            }
+            cluster.advance(step.plusSeconds(1));
+        }
+        throw new AssertionError("the controllers rest before they are done");
+    }
+
+    private HasMetadata apply(String apiVersion, String kind, String name, String rest) {
+        return cluster.apply(
+                "apiVersion: %s%nkind: %s%nmetadata: {name: %s}%n%s%n".formatted(apiVersion, kind, name, rest));
+    }
+
+    private HasMetadata pod(String more) {
+        return cluster.apply("apiVersion: v1%nkind: Pod%nmetadata: {name: web, labels: {app: web}}%nspec: {%s, %s}%n"
+                .formatted(POD_SPEC, more));
+    }
+
+    /** Ready, and without the taint that it gets when it is made. */
+    private void node(KubernetesClient client) {
+        HasMetadata node = apply("v1", "Node", "one", "");
+        setStatus(client, node, "{allocatable: {pods: '10'}, conditions: [{type: Ready, status: 'True'}]}");
+        client.resource(node).patch(PatchContext.of(PatchType.JSON_MERGE), "{\"spec\":{\"taints\":null}}");
+    }
+
+    private static String token(String account) {
+        return """
+                apiVersion: v1
+                kind: Secret
+                type: kubernetes.io/service-account-token
+                metadata: {name: token, annotations: {kubernetes.io/service-account.name: %s}}
+                """.formatted(account);
+    }
+
+    private static void setStatus(KubernetesClient client, HasMetadata object, String yaml) {
+        KubernetesSerialization json = client.getKubernetesSerialization();
+        client.resource(object)
+                .subresource("status")
+                .patch(
+                        PatchContext.of(PatchType.JSON_MERGE),
+                        json.asJson(json.unmarshal("status: " + yaml, Map.class)));
+    }
+}
