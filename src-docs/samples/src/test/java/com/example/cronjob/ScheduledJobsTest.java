@@ -29,8 +29,8 @@ class ScheduledJobsTest {
     @ExploreFaults
     @EnabledIfSystemProperty(named = "davit.faults", matches = "all")
     void startOnceWhateverGoesWrong(TestCluster cluster) {
-        cluster.apply(REPORT.replace("*/5 * * * *", "0 0 * * *"));
-        cluster.advance(Duration.ofDays(1));
+        cluster.apply(REPORT);
+        cluster.advance(Duration.ofMinutes(5));
         cluster.await(CronJob.class, "report", it -> it.getStatus().active().size() == 1);
     }
 
