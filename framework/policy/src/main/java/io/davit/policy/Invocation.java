@@ -1,7 +1,5 @@
 package io.davit.policy;
 
-import java.util.Objects;
-
 import io.davit.model.error.ApiException;
 import java.util.ArrayList;
 import java.util.Collections;
