@@ -19,7 +19,7 @@ import tools.jackson.databind.node.ObjectNode;
 public record BuiltIn(BuiltInKind kind, KindCodec codec) {
 
     private static final Map<GroupVersionKind, BuiltInKind> KINDS = BuiltInKinds.load().all().stream()
-            .filter(kind -> kind.converter() == Converter.IDENTITY)
+            .filter(kind -> kind.converter().equals(Converter.IDENTITY))
             .collect(Collectors.toMap(kind -> kind.definition().kind(), kind -> kind, (first, other) -> first));
 
     public static Optional<BuiltIn> of(GroupVersionKind kind) {

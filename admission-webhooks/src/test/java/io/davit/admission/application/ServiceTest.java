@@ -17,6 +17,7 @@ import io.davit.model.meta.Meta;
 import io.davit.patch.JsonPatch;
 import io.davit.webhook.review.BadReview;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -290,10 +291,14 @@ class ServiceTest {
 
     @Test
     void reportsAreForThePodItself() {
-        assertThat(ReportRoutes.isLocal(new InetSocketAddress("127.0.0.1", 1))).isTrue();
-        assertThat(ReportRoutes.isLocal(new InetSocketAddress("::1", 1))).isTrue();
-        assertThat(ReportRoutes.isLocal(new InetSocketAddress("127.0.0.6", 1))).isFalse();
-        assertThat(ReportRoutes.isLocal(new InetSocketAddress("192.0.2.1", 1))).isFalse();
+        assertThat(ReportRoutes.isLocal(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 1)))
+                .isTrue();
+        assertThat(ReportRoutes.isLocal(new InetSocketAddress(InetAddress.ofLiteral("::1"), 1)))
+                .isTrue();
+        assertThat(ReportRoutes.isLocal(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.6"), 1)))
+                .isFalse();
+        assertThat(ReportRoutes.isLocal(new InetSocketAddress(InetAddress.ofLiteral("192.0.2.1"), 1)))
+                .isFalse();
     }
 
     @Test

@@ -15,6 +15,7 @@ import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ReplicationController;
 import io.fabric8.kubernetes.api.model.ResourceQuota;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -136,12 +137,12 @@ class ControllerFaultsTest {
         cluster.await(
                 ResourceQuota.class,
                 "quota",
-                it -> it.getStatus().getUsed().get("configmaps").getAmount().equals("1"));
+                it -> new Quantity("1").equals(it.getStatus().getUsed().get("configmaps")));
         cluster.delete(counted);
         cluster.await(
                 ResourceQuota.class,
                 "quota",
-                it -> it.getStatus().getUsed().get("configmaps").getAmount().equals("0"));
+                it -> new Quantity("0").equals(it.getStatus().getUsed().get("configmaps")));
     }
 
     @Order(EARLY)

@@ -26,18 +26,6 @@ final class ManyPolicies {
     /** How many of the ready-made ones are about pods. */
     static final int READY_FOR_PODS = 11;
 
-    private static final String OF_A_TEAM = """
-            apiVersion: admissionregistration.k8s.io/v1
-            kind: ValidatingAdmissionPolicy
-            metadata: {name: team-%1$d}
-            spec:
-              matchConstraints:
-                resourceRules:
-                - {apiGroups: ["*"], apiVersions: [v1], operations: [CREATE, UPDATE], resources: [%2$s]}
-              validations:
-              - expression: object.spec.containers.all(c, !c.image.startsWith('team-%1$d/'))
-            """;
-
     private ManyPolicies() {}
 
     /**
@@ -51,8 +39,7 @@ final class ManyPolicies {
                 Map.of("registries", "registry.example.com,ghcr.io/acme", "labels", "owner")));
         for (int team = 0; team < count - ReadyPolicies.names().size(); team++) {
             String resource = team < forPods - READY_FOR_PODS ? "pods" : "things" + team;
-            manifests.addAll(
-                    Manifests.read("teams", OF_A_TEAM.formatted(team, resource).getBytes(StandardCharsets.UTF_8)));
+            manifests.addAll(Manifests.read("teams", ofTeam(team, resource).getBytes(StandardCharsets.UTF_8)));
         }
         PolicySet policies = new PolicySet(
                 PolicyFiles.validated(PolicyObjects.allBound(manifests, Action.Warn), ReadyPolicies.JAVA),
@@ -64,5 +51,19 @@ final class ManyPolicies {
                 new PolicyWebhook.Lookups(known, known::namespace, user -> new NoRights(), version -> Optional.empty()),
                 FailurePolicy.Ignore,
                 new SimpleMeterRegistry());
+    }
+
+    private static String ofTeam(int team, String resource) {
+        return """
+            apiVersion: admissionregistration.k8s.io/v1
+            kind: ValidatingAdmissionPolicy
+            metadata: {name: team-%1$d}
+            spec:
+              matchConstraints:
+                resourceRules:
+                - {apiGroups: ["*"], apiVersions: [v1], operations: [CREATE, UPDATE], resources: [%2$s]}
+              validations:
+              - expression: object.spec.containers.all(c, !c.image.startsWith('team-%1$d/'))
+            """.formatted(team, resource);
     }
 }
