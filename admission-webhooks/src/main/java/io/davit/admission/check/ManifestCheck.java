@@ -42,13 +42,12 @@ public final class ManifestCheck implements AutoCloseable {
      */
     public List<Checked> check(Collection<Manifest> policies, Collection<Manifest> manifests) {
         Map<Manifest, Answer> applied = new IdentityHashMap<>();
-        List<Manifest> all = PolicyObjects.allBound(
-                Stream.concat(policies.stream(), manifests.stream()).toList(), Action.Deny);
         manifests.stream().filter(each -> comesFirst(each.kind())).forEach(each -> applied.put(each, apply(each)));
         List<Manifest> judging = new ArrayList<>();
         policies.forEach(each -> judging.add(required(each)));
-        // the bindings that were missing
-        all.stream().skip(policies.size() + (long) manifests.size()).forEach(each -> judging.add(added(each)));
+        List<Manifest> all =
+                Stream.concat(policies.stream(), manifests.stream()).toList();
+        PolicyObjects.missingBindings(all, Action.Deny).forEach(each -> judging.add(added(each)));
         List<Rehearsed> rehearsed = manifests.stream()
                 .map(each ->
                         new Rehearsed(each, Objects.requireNonNullElseGet(applied.get(each), () -> rehearse(each))))

@@ -9,6 +9,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Recognizes policies and bindings among objects, and makes the bindings that are missing. */
@@ -51,7 +52,13 @@ public final class PolicyObjects {
 
     /** The manifests, and a binding for each policy among them that has none. */
     public static List<Manifest> allBound(Collection<Manifest> manifests, Action action) {
-        List<Manifest> all = new ArrayList<>(manifests);
+        return Stream.concat(manifests.stream(), missingBindings(manifests, action).stream())
+                .toList();
+    }
+
+    /** A binding for each policy among the manifests that has none. */
+    public static List<Manifest> missingBindings(Collection<Manifest> manifests, Action action) {
+        List<Manifest> missing = new ArrayList<>();
         for (String kind : List.of(VALIDATING, MUTATING)) {
             Set<String> bound = manifests.stream()
                     .map(Manifest::object)
@@ -61,10 +68,10 @@ public final class PolicyObjects {
             for (Manifest each : manifests) {
                 String name = Meta.of(each.object()).name();
                 if (is(each.object(), kind) && !bound.contains(name)) {
-                    all.add(new Manifest(each.file(), each.line(), binding(kind, name, action)));
+                    missing.add(new Manifest(each.file(), each.line(), binding(kind, name, action)));
                 }
             }
         }
-        return all;
+        return missing;
     }
 }
