@@ -23,6 +23,7 @@ import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.http.client.ReactorResourceFactory;
 
 /** Replicas of the service in this JVM, which the API server reaches through a Service with an external name. */
 final class Installation implements AutoCloseable {
@@ -129,6 +130,7 @@ final class Installation implements AutoCloseable {
                 .initializers((ApplicationContextInitializer<GenericApplicationContext>) beans -> {
                     beans.registerBean(Config.class, () -> config);
                     beans.registerBean(Interceptor.class, () -> cable);
+                    beans.registerBean(ReactorResourceFactory.class, Installation::ownThreads);
                 })
                 .registerShutdownHook(false)
                 .run(Stream.concat(
@@ -140,6 +142,13 @@ final class Installation implements AutoCloseable {
                         .toArray(String[]::new));
         contexts.add(context);
         return context;
+    }
+
+    /** By default, all applications in a JVM share their threads, and the first to close ends the servers of the others. */
+    private static ReactorResourceFactory ownThreads() {
+        ReactorResourceFactory resources = new ReactorResourceFactory();
+        resources.setUseGlobalResources(false);
+        return resources;
     }
 
     /** As Kubernetes deletes a pod: it gets no new connections, and is told to stop. */
