@@ -38,6 +38,8 @@ public final class Bench {
 
     private static final Duration SETTLE = Duration.ofSeconds(2);
 
+    private static final Duration LONG_PATIENCE = Duration.ofMinutes(5);
+
     private final BenchOptions options;
     private final PrintStream progress;
     private final Path directory;
@@ -70,19 +72,31 @@ public final class Bench {
     private String run() {
         String machine = machine();
         Figures peer = null;
+        BenchOptions.Peer other = options.peer();
+        boolean custom = other != null && !hasConfigMaps(other);
         try (ServerProcess raw = startRaw();
                 Target rawTarget = new Target(
                         raw.address(), "raw", read(directory.resolve("raw.crt")), CONNECTIONS, raw.usage())) {
             firstAnswer(rawTarget, "/bytes/2", raw, beside, Figure.READY_NEW);
             copy(beside, Figure.READY_NEW, Figure.READY);
-            measureDavit(raw, rawTarget);
-            BenchOptions.Peer other = options.peer();
+            measureDavit(raw, rawTarget, Samples.of(custom));
             if (other != null) {
                 progress.println("peer at " + other.address());
-                peer = measurePeer(other);
+                peer = measurePeer(other, Samples.of(custom));
             }
         }
-        return machine + Table.of(davit, beside, peer) + peerProblem;
+        String kinds = custom ? "the peer has no ConfigMaps: both servers got custom resources\n" : "";
+        return machine + kinds + Table.of(davit, beside, peer) + peerProblem;
+    }
+
+    private static boolean hasConfigMaps(BenchOptions.Peer peer) {
+        try (Target target = new Target(peer.address(), peer.login(), 1, new Usage(List.of()))) {
+            return target.serves("/api/v1/namespaces/default/configmaps?limit=1");
+        } catch (BenchException e) {
+            throw e;
+        } catch (RuntimeException e) {
+            throw new BenchException("cannot reach the peer at " + peer.address() + ": " + e.getMessage(), e);
+        }
     }
 
     /** Where and on what, and whether something else was busy there. */
@@ -95,27 +109,50 @@ public final class Bench {
         return text + (busy > processors / 2.0 ? ": other work disturbs these figures\n" : "\n");
     }
 
-    private void measureDavit(ServerProcess raw, Target rawTarget) {
+    private void measureDavit(ServerProcess raw, Target rawTarget, Samples samples) {
         progress.println("Davit");
         String token = HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong());
         Path tokens = directory.resolve("tokens.csv");
         write(tokens, token + ",bench,bench,\"system:masters\"\n");
         measureRestarts(token);
-        try (ServerProcess server = startDavit(directory.resolve("data"));
+        measureDefinitions(token);
+        try (ServerProcess server = startMeasured();
                 Target target = target(server, token)) {
             firstAnswer(target, "/api/v1/namespaces", server, davit, Figure.READY_NEW);
             settle();
             davit.put(Figure.MEMORY_IDLE, server.usage().memory() / 1e6);
             beside.put(Figure.MEMORY_IDLE, raw.usage().memory() / 1e6);
-            Suite suite = new Suite(target, options, options.objects(), progress, () -> Heap.live(server.pid()));
+            Suite suite =
+                    new Suite(target, samples, options, options.objects(), progress, () -> Heap.live(server.pid()));
             Figures measured = suite.run();
             for (Figure figure : Figure.values()) {
                 measured.get(figure).ifPresent(value -> davit.put(figure, value));
             }
             davit.put(Figure.MEMORY_LOADED, server.usage().memory() / 1e6);
+            davit.put(
+                    Figure.LONGEST_STOP,
+                    Stops.longest(read(directory.resolve("gc.log")).lines()));
             double bytesPerObject = davit.get(Figure.LIST_SIZE).orElseThrow() * 1e6 / suite.objects();
             beside.put(Figure.MEMORY_OBJECT, bytesPerObject);
-            measureBeside(raw, rawTarget, (int) bytesPerObject);
+        }
+        progress.println("  starting again, with all objects");
+        try (ServerProcess server = startMeasured();
+                Target target = target(server, token)) {
+            target.read(samples.collection()).block(LONG_PATIENCE);
+            settle();
+            davit.put(Figure.MEMORY_RESTARTED, server.usage().memory() / 1e6);
+        }
+        measureBeside(raw, rawTarget, (int) beside.get(Figure.MEMORY_OBJECT).orElseThrow());
+    }
+
+    private void measureDefinitions(String token) {
+        progress.println("  " + options.definitions() + " large definitions");
+        try (ServerProcess server = startDavit(directory.resolve("definitions"));
+                Target target = target(server, token)) {
+            new ManyDefinitions().create(target, options.definitions());
+            settle();
+            davit.put(Figure.MEMORY_DEFINITIONS, server.usage().memory() / 1e6);
+            davit.put(Figure.DEFINITIONS, options.definitions());
         }
     }
 
@@ -190,6 +227,10 @@ public final class Bench {
         beside.get(Figure.CREATE_16).ifPresent(value -> beside.put(Figure.UPDATE_16, value));
         beside.get(Figure.CREATE_CPU).ifPresent(value -> beside.put(Figure.UPDATE_CPU, value));
         besideItself(Figure.CREATE_RULED, Figure.CREATE_UNRULED);
+        besideItself(Figure.LIST_TABLE, Figure.LIST_ALL);
+        besideItself(Figure.LIST_PROTOBUF, Figure.LIST_ALL);
+        besideItself(Figure.MEMORY_RESTARTED, Figure.MEMORY_LOADED);
+        besideItself(Figure.MEMORY_DEFINITIONS, Figure.MEMORY_IDLE);
     }
 
     /** Davit is compared with itself. */
@@ -201,11 +242,12 @@ public final class Bench {
         return Fanout.run(target, "/watch", watchers, time, event -> target.create("/events", line));
     }
 
-    private Figures measurePeer(BenchOptions.Peer peer) {
+    private Figures measurePeer(BenchOptions.Peer peer, Samples samples) {
         Usage usage = new Usage(peer.processes());
-        try (Target target = new Target(peer.address(), peer.token(), null, CONNECTIONS, usage)) {
+        try (Target target = new Target(peer.address(), peer.login(), CONNECTIONS, usage)) {
             long idle = usage.memory();
-            Suite suite = new Suite(target, options, Math.min(options.objects(), MOST_IN_PEER), progress, () -> 0);
+            Suite suite =
+                    new Suite(target, samples, options, Math.min(options.objects(), MOST_IN_PEER), progress, () -> 0);
             Figures figures = suite.figures();
             try {
                 suite.run();
@@ -228,14 +270,25 @@ public final class Bench {
     }
 
     private ServerProcess startRaw() {
-        List<String> command = new ArrayList<>(options.java());
-        command.add(RawServer.class.getName());
+        List<String> command = new ArrayList<>(options.rawServer());
         command.add(directory.resolve("raw.crt").toString());
         return ServerProcess.start(command, directory.resolve("raw.err"));
     }
 
-    private ServerProcess startDavit(Path data) {
+    /** The server that gets the load. */
+    private ServerProcess startMeasured() {
         List<String> command = new ArrayList<>(options.server());
+        command.add(1, "-Xlog:gc:file=" + directory.resolve("gc.log") + "::filecount=0");
+        command.addAll(options.store());
+        return startDavit(command, directory.resolve("data"));
+    }
+
+    private ServerProcess startDavit(Path data) {
+        return startDavit(options.server(), data);
+    }
+
+    private ServerProcess startDavit(List<String> server, Path data) {
+        List<String> command = new ArrayList<>(server);
         command.addAll(List.of(
                 "--data",
                 data.toString(),

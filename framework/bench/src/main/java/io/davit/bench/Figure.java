@@ -23,6 +23,10 @@ enum Figure {
     LIST_PAGES_CPU("  per server-CPU-second", "pages/s", "raw server"),
     LIST_ALL("LIST of everything", "ms", "raw server"),
     LIST_SIZE("  of", "MB", ""),
+    LIST_TABLE("  as a Table", "ms", "as JSON"),
+    LIST_TABLE_STALL("    longest GET meanwhile", "ms", ""),
+    LIST_PROTOBUF("  as protobuf", "ms", "as JSON"),
+    LIST_PROTOBUF_STALL("    longest GET meanwhile", "ms", ""),
     GET_FULL_RATE("consistent GET, 16 clients, when full", "/s", "when empty"),
     GET_FULL_CPU("  per server-CPU-second", "/s", "when empty"),
     CREATE_FULL_16("create, 16 clients, when full", "/s", "when empty"),
@@ -37,7 +41,11 @@ enum Figure {
     WATCH_MEMORY("  memory per connection", "KB", "raw server"),
     WATCH_LOST("  events lost", "", ""),
     MEMORY_LOADED("memory, after all this", "MB", "raw server"),
-    MEMORY_OBJECT("live heap per stored object", "bytes", "its JSON");
+    MEMORY_RESTARTED("  after a restart and a LIST", "MB", "before"),
+    MEMORY_OBJECT("live heap per stored object", "bytes", "its JSON"),
+    LONGEST_STOP("longest stop by the collector", "ms", ""),
+    MEMORY_DEFINITIONS("memory with large definitions", "MB", "idle"),
+    DEFINITIONS("  of 130 KB each", "", "");
 
     private final String title;
     private final String unit;

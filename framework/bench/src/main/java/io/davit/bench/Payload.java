@@ -9,10 +9,16 @@ final class Payload {
 
     private Payload() {}
 
-    /** The same with something in it that is otherwise each time. */
-    static byte[] configMap(String name, int edition) {
-        String text = new String(configMap(name), StandardCharsets.UTF_8);
-        return text.replace("\"data\":{", "\"data\":{\"edition\":\"" + edition + "\",")
+    /**
+     * One that differs with each edition.
+     *
+     * @param resourceVersion that of the object which it replaces; empty for any
+     */
+    static byte[] configMap(String name, int edition, String resourceVersion) {
+        String version = resourceVersion.isEmpty() ? "" : "\"resourceVersion\":\"" + resourceVersion + "\",";
+        return new String(configMap(name), StandardCharsets.UTF_8)
+                .replace("\"metadata\":{", "\"metadata\":{" + version)
+                .replace("\"data\":{", "\"data\":{\"edition\":\"" + edition + "\",")
                 .getBytes(StandardCharsets.UTF_8);
     }
 

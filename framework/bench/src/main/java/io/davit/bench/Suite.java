@@ -1,7 +1,6 @@
 package io.davit.bench;
 
 import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -9,8 +8,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
+import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
@@ -28,18 +29,19 @@ final class Suite {
     private static final Duration LONG_PATIENCE = Duration.ofMinutes(5);
     private static final long SLOWEST_CREATE_MILLIS = 2;
     private static final Duration AGAIN_AFTER = Duration.ofSeconds(1);
-    private static final String CONTINUE = "\"continue\":\"";
-    private static final String VERSION = "\"resourceVersion\":\"";
-    private static final int HEAD = 4096;
+    private static final String TABLE = "application/json;as=Table;v=v1;g=meta.k8s.io";
+    private static final String PROTOBUF = "application/vnd.kubernetes.protobuf";
+    private static final Duration BYSTANDER_PACE = Duration.ofMillis(5);
 
     private final Target target;
     private final BenchOptions options;
     private final int objects;
     private final PrintStream progress;
     private final LongSupplier liveHeap;
-    private final String namespace = "bench-" + Long.toString(System.currentTimeMillis(), 36);
-    private final String configMaps = "/api/v1/namespaces/" + namespace + "/configmaps";
-    private final String watched = "/api/v1/namespaces/" + namespace + "-watched/configmaps";
+    private final Samples samples;
+    private final String collection;
+    private final String watched;
+    private final String[] versions = new String[CLIENTS];
     private final AtomicInteger made = new AtomicInteger();
     private final AtomicInteger editions = new AtomicInteger();
     private final AtomicInteger events = new AtomicInteger();
@@ -50,21 +52,27 @@ final class Suite {
      * @param objects how many to fill the server with before lists
      * @param liveHeap bytes that the server's objects take, 0 where nobody can tell
      */
-    Suite(Target target, BenchOptions options, int objects, PrintStream progress, LongSupplier liveHeap) {
+    Suite(
+            Target target,
+            Samples samples,
+            BenchOptions options,
+            int objects,
+            PrintStream progress,
+            LongSupplier liveHeap) {
         this.liveHeap = liveHeap;
         this.objects = objects;
         this.target = target;
         this.options = options;
         this.progress = progress;
-        this.ruled = new RuledLoad(target, namespace);
+        this.samples = samples;
+        this.collection = samples.collection();
+        this.watched = samples.watched();
+        this.ruled = new RuledLoad(target, samples);
     }
 
-    /** Runs everything, then removes what it made. */
     Figures run() {
         say("preparing");
-        target.create("/api/v1/namespaces", Payload.namespace(namespace)).block(Target.PATIENCE);
-        target.create("/api/v1/namespaces", Payload.namespace(namespace + "-watched"))
-                .block(Target.PATIENCE);
+        samples.prepare(target);
         fill(SEEDED);
         reads();
         writes();
@@ -94,16 +102,14 @@ final class Suite {
     String removeAll() {
         Instant end = Instant.now().plus(LONG_PATIENCE);
         List<String> left = new ArrayList<>();
-        for (String collection : Stream.concat(Stream.of(configMaps, watched), ruled.collections())
+        for (String each : Stream.concat(Stream.of(collection, watched), ruled.collections())
                 .toList()) {
-            if (!isGone(collection, end)) {
-                left.add(collection);
+            if (!isGone(each, end)) {
+                left.add(each);
             }
         }
-        for (String object : Stream.concat(
-                        ruled.definitions(),
-                        Stream.of("/api/v1/namespaces/" + namespace, "/api/v1/namespaces/" + namespace + "-watched"))
-                .toList()) {
+        for (String object :
+                Stream.concat(ruled.definitions(), samples.prepared().stream()).toList()) {
             if (!isGone(object, Instant.now().plus(Target.PATIENCE))) {
                 left.add(object);
             }
@@ -157,7 +163,9 @@ final class Suite {
     /** Each client changes an object of its own again and again, in one way and then in the other. */
     private void changes() {
         for (int client = 0; client < CLIENTS; client++) {
-            target.create(configMaps, Payload.configMap("updated-" + client)).block(Target.PATIENCE);
+            target.create(collection, samples.object("updated-" + client)).block(Target.PATIENCE);
+            byte[] stored = target.get(collection + "/updated-" + client).block(Target.PATIENCE);
+            versions[client] = stored == null ? "" : Metadata.versionOfObject(stored);
         }
         say("update, 16 clients");
         Load.run(target.usage(), CLIENTS, options.slice().dividedBy(2), this::updateOwn);
@@ -174,7 +182,10 @@ final class Suite {
     private Mono<Void> updateOwn(int client) {
         return Mono.defer(() -> {
             String name = "updated-" + client;
-            return target.update(configMaps + "/" + name, Payload.configMap(name, editions.getAndIncrement()));
+            return target.update(
+                            collection + "/" + name, samples.object(name, editions.getAndIncrement(), versions[client]))
+                    .doOnNext(stored -> versions[client] = Metadata.versionOfObject(stored))
+                    .then();
         });
     }
 
@@ -182,8 +193,8 @@ final class Suite {
         return Mono.defer(() -> {
             String name = "applied-" + client;
             return target.apply(
-                    configMaps + "/" + name + "?fieldManager=bench",
-                    Payload.configMap(name, editions.getAndIncrement()));
+                    collection + "/" + name + "?fieldManager=bench",
+                    samples.object(name, editions.getAndIncrement(), ""));
         });
     }
 
@@ -215,12 +226,38 @@ final class Suite {
         long bytes = 0;
         for (int i = 0; i < FULL_LISTS; i++) {
             long start = System.nanoTime();
-            Long read = target.read(configMaps).block(LONG_PATIENCE);
+            Long read = target.read(collection).block(LONG_PATIENCE);
             best = Math.min(best, System.nanoTime() - start);
             bytes = read == null ? 0 : read;
         }
         figures.put(Figure.LIST_ALL, best / 1e6);
         figures.put(Figure.LIST_SIZE, bytes / 1e6);
+        listAs(TABLE, Figure.LIST_TABLE, Figure.LIST_TABLE_STALL);
+        if (!samples.custom()) {
+            listAs(PROTOBUF, Figure.LIST_PROTOBUF, Figure.LIST_PROTOBUF_STALL);
+        }
+    }
+
+    /** One list of everything in another encoding, while another client reads single objects. */
+    private void listAs(String mediaType, Figure time, Figure longestWait) {
+        say("LIST as " + mediaType);
+        AtomicLong longest = new AtomicLong();
+        Disposable bystander = Mono.defer(() -> {
+                    long asked = System.nanoTime();
+                    return getOneOf(SEEDED)
+                            .doFinally(end -> longest.accumulateAndGet(System.nanoTime() - asked, Math::max));
+                })
+                .then(Mono.delay(BYSTANDER_PACE))
+                .repeat()
+                .subscribe();
+        long start = System.nanoTime();
+        try {
+            target.read(collection, mediaType).block(LONG_PATIENCE);
+        } finally {
+            bystander.dispose();
+        }
+        figures.put(time, (System.nanoTime() - start) / 1e6);
+        figures.put(longestWait, longest.get() / 1e6);
     }
 
     private void rules() {
@@ -244,14 +281,14 @@ final class Suite {
     /** Watches what comes from now on, as a client does that has listed. */
     private Fanout.Result watch(int watchers, Duration time) {
         byte[] list = target.get(watched + "?limit=1").block(Target.PATIENCE);
-        String version = list == null ? "" : atHead(list, VERSION);
+        String version = list == null ? "" : Metadata.versionOfList(list);
         return Fanout.run(
                 target,
                 watched + "?watch=true&resourceVersion=" + version,
                 watchers,
                 time,
                 event -> Mono.defer(
-                        () -> target.create(watched, Payload.configMap("event-" + events.getAndIncrement()))));
+                        () -> target.create(watched, samples.watchedObject("event-" + events.getAndIncrement()))));
     }
 
     private void fill(int count) {
@@ -261,35 +298,23 @@ final class Suite {
     }
 
     private Mono<byte[]> getOneOf(int objects) {
-        return target.get(configMaps + "/" + name(ThreadLocalRandom.current().nextInt(objects)));
+        return target.get(collection + "/" + name(ThreadLocalRandom.current().nextInt(objects)));
     }
 
     private Mono<byte[]> getOverHttp2() {
         return target.getOverHttp2(
-                configMaps + "/" + name(ThreadLocalRandom.current().nextInt(SEEDED)));
+                collection + "/" + name(ThreadLocalRandom.current().nextInt(SEEDED)));
     }
 
     private Mono<Void> createNext() {
-        return Mono.defer(() -> target.create(configMaps, Payload.configMap(name(made.getAndIncrement()))));
+        return Mono.defer(() -> target.create(collection, samples.object(name(made.getAndIncrement()))));
     }
 
     private Mono<Void> nextPage(String[] next, int lister) {
-        return Mono.defer(() -> target.get(configMaps + "?limit=" + PAGE
+        return Mono.defer(() -> target.get(collection + "?limit=" + PAGE
                                 + (next[lister].isEmpty() ? "" : "&continue=" + next[lister]))
-                        .doOnNext(page -> next[lister] = continueToken(page)))
+                        .doOnNext(page -> next[lister] = Metadata.continueToken(page)))
                 .then();
-    }
-
-    /** The token in the metadata at the head of a list; empty on the last page. */
-    static String continueToken(byte[] page) {
-        return atHead(page, CONTINUE);
-    }
-
-    /** The text that follows this key at the head of a list; empty when it is not there. */
-    private static String atHead(byte[] page, String key) {
-        String head = new String(page, 0, Math.min(page.length, HEAD), StandardCharsets.ISO_8859_1);
-        int start = head.indexOf(key);
-        return start < 0 ? "" : head.substring(start + key.length(), head.indexOf('"', start + key.length()));
     }
 
     private void putKnown(Figure figure, double value) {

@@ -1,5 +1,6 @@
 package io.davit.bench;
 
+import io.davit.pki.Credential;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpMethod;
@@ -44,18 +45,19 @@ final class Target implements AutoCloseable {
     private final HttpClient http2;
     private final Usage usage;
 
-    /**
-     * @param authority the PEM certificate to trust; null trusts anybody, for a peer whose authority is unknown
-     * @param clients connections at most
-     */
     Target(URI address, String token, @Nullable String authority, int clients, Usage usage) {
+        this(address, new Login(token, null, authority), clients, usage);
+    }
+
+    /** @param clients connections at most */
+    Target(URI address, Login login, int clients, Usage usage) {
         this.address = address;
-        this.token = token;
-        this.tls = tls(trusting(authority));
+        this.token = login.token();
+        this.tls = tls(tlsOf(login));
         this.usage = usage;
         this.connections = connections("bench", clients);
         this.client = client(connections);
-        SslContext multiplexed = tls(trusting(authority).applicationProtocolConfig(HTTP2));
+        SslContext multiplexed = tls(tlsOf(login).applicationProtocolConfig(HTTP2));
         this.http2 = client(single)
                 .protocol(HttpProtocol.H2)
                 .secure(spec -> spec.sslContext(multiplexed).handshakeTimeout(PATIENCE));
@@ -73,9 +75,13 @@ final class Target implements AutoCloseable {
     HttpClient client(ConnectionProvider provider) {
         return HttpClient.create(provider)
                 .baseUrl(address.toString())
-                .headers(headers -> headers.set(HttpHeaderNames.AUTHORIZATION, "Bearer " + token)
-                        .set(HttpHeaderNames.CONTENT_TYPE, "application/json")
-                        .set(HttpHeaderNames.ACCEPT, "application/json"))
+                .headers(headers -> {
+                    headers.set(HttpHeaderNames.CONTENT_TYPE, "application/json")
+                            .set(HttpHeaderNames.ACCEPT, "application/json");
+                    if (!token.isEmpty()) {
+                        headers.set(HttpHeaderNames.AUTHORIZATION, "Bearer " + token);
+                    }
+                })
                 .secure(spec -> spec.sslContext(tls).handshakeTimeout(PATIENCE));
     }
 
@@ -102,7 +108,28 @@ final class Target implements AutoCloseable {
 
     /** A 200 whose body is read and counted, not kept. */
     Mono<Long> read(String path) {
-        return client.get()
+        return read(client, path);
+    }
+
+    Mono<Long> read(String path, String mediaType) {
+        return read(client.headers(headers -> headers.set(HttpHeaderNames.ACCEPT, mediaType)), path);
+    }
+
+    /** Whether there is anything at the path. */
+    boolean serves(String path) {
+        Integer code = client.get()
+                .uri(path)
+                .responseSingle((response, body) ->
+                        body.then(Mono.just(response.status().code())))
+                .block(PATIENCE);
+        if (code == null || (code != 200 && code != 404)) {
+            throw unexpected(code == null ? 0 : code, address + path, "");
+        }
+        return code == 200;
+    }
+
+    private static Mono<Long> read(HttpClient by, String path) {
+        return by.get()
                 .uri(path)
                 .response((response, body) -> expect(response.status().code(), 200, path)
                         .thenMany(body.map(part -> (long) part.readableBytes())))
@@ -118,9 +145,13 @@ final class Target implements AutoCloseable {
         return send(client, HttpMethod.POST, path, review, List.of(200));
     }
 
-    /** A PUT of an object that is there. */
-    Mono<Void> update(String path, byte[] object) {
-        return send(client, HttpMethod.PUT, path, object, List.of(200));
+    /** A PUT of an object that is there; answers with the object as stored. */
+    Mono<byte[]> update(String path, byte[] object) {
+        return client.put()
+                .uri(path)
+                .send(Mono.fromSupplier(() -> Unpooled.wrappedBuffer(object)))
+                .responseSingle((response, body) ->
+                        expect(response.status().code(), 200, path).then(body.asByteArray()));
     }
 
     /** A server-side apply of an object that may be there. */
@@ -166,8 +197,13 @@ final class Target implements AutoCloseable {
         return new BenchException(path + " was answered with " + code + (text.isEmpty() ? "" : ": " + text.strip()));
     }
 
-    private static SslContextBuilder trusting(@Nullable String authority) {
+    private static SslContextBuilder tlsOf(Login login) {
         SslContextBuilder builder = SslContextBuilder.forClient().sslProvider(SslProvider.JDK);
+        Credential own = login.certificate();
+        if (own != null) {
+            builder.keyManager(own.key(), own.chain());
+        }
+        String authority = login.authority();
         return authority == null
                 ? builder.trustManager(InsecureTrustManagerFactory.INSTANCE).endpointIdentificationAlgorithm(null)
                 : builder.trustManager(new ByteArrayInputStream(authority.getBytes(StandardCharsets.US_ASCII)));

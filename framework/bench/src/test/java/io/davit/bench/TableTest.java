@@ -2,7 +2,6 @@ package io.davit.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.OptionalDouble;
 import org.junit.jupiter.api.Test;
@@ -57,12 +56,11 @@ class TableTest {
     }
 
     @Test
-    void findsTheContinueTokenAtTheHeadOfAList() {
-        String list = """
-                {"kind":"ConfigMapList","metadata":{"resourceVersion":"7","continue":"abc-_1","remainingItemCount":3},"items":[]}""";
-
-        assertThat(Suite.continueToken(list.getBytes(StandardCharsets.UTF_8))).isEqualTo("abc-_1");
-        assertThat(Suite.continueToken("{\"metadata\":{}}".getBytes(StandardCharsets.UTF_8)))
-                .isEmpty();
+    void leavesOutStopsThatItHasAskedFor() {
+        assertThat(Stops.longest("""
+                [0.1s][info][gc] Using G1
+                [1.0s][info][gc] GC(0) Pause Young (Normal) (G1 Evacuation Pause) 16M->3M(34M) 4.250ms
+                [2.0s][info][gc] GC(1) Concurrent Mark Cycle 800.000ms
+                [3.0s][info][gc] GC(2) Pause Full (Diagnostic Command) 90M->30M(64M) 300.000ms""".lines())).isEqualTo(4.25);
     }
 }

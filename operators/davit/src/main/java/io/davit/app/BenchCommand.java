@@ -2,6 +2,7 @@ package io.davit.app;
 
 import io.davit.bench.Bench;
 import io.davit.bench.BenchOptions;
+import io.davit.bench.RawServer;
 import io.davit.bench.SecurityBench;
 import io.davit.bench.ServerProcess;
 import io.davit.bench.operator.OperatorBench;
@@ -12,11 +13,11 @@ import io.davit.bench.operator.webhooks.WebhookBench;
 import io.davit.bench.operator.workloads.Scale;
 import io.davit.bench.operator.workloads.WorkloadsBench;
 import io.davit.storage.embedded.bench.StoreBench;
+import io.davit.storage.etcd.EtcdOptions;
+import io.davit.storage.etcd.EtcdStore;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.PrintWriter;
-import java.lang.management.ManagementFactory;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -27,6 +28,7 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -71,7 +73,12 @@ final class BenchCommand implements Callable<Integer> {
 
     private static final int AUTOSCALERS = 10_000;
 
+    private static final int DEFINITIONS = 490;
+    private static final int DEFINITIONS_SHORT = 20;
+
     private static final int STARTS = 9;
+
+    private final String prefix = "/davit-bench-" + Long.toString(System.currentTimeMillis(), Character.MAX_RADIX);
 
     @Option(
             names = "--short",
@@ -90,22 +97,18 @@ final class BenchCommand implements Callable<Integer> {
             description = "Connections that watch (default: " + WATCHERS + ", short: " + WATCHERS_SHORT + ").")
     private @Nullable Integer watchers;
 
+    @Option(names = "--server-only", description = "Measures the API server alone: the first table.")
+    private boolean serverOnly;
+
     @Option(
-            names = "--peer",
+            names = "--etcd-servers",
             paramLabel = "URL",
-            description = "Puts the same load on this API server too, in namespaces of its own that are removed again."
-                    + " Its certificate is not checked.")
-    private @Nullable URI peer;
+            description = "Keeps Davit's objects on this etcd, without TLS, under keys that are deleted again."
+                    + " Davit compacts its history.")
+    private @Nullable String etcd;
 
-    @Option(names = "--token", paramLabel = "TOKEN", description = "The bearer token for the peer.")
-    private @Nullable String token;
-
-    @Option(
-            names = "--peer-process",
-            paramLabel = "PID",
-            split = ",",
-            description = "The peer's processes on this machine, for its CPU time and memory.")
-    private List<Long> peerProcesses = List.of();
+    @Mixin
+    private PeerFlags peer = new PeerFlags();
 
     @Spec
     private CommandSpec spec;
@@ -114,11 +117,14 @@ final class BenchCommand implements Callable<Integer> {
     public Integer call() throws Exception {
         Logging.verbosity(0);
         PrintStream progress = System.err;
-        String table = Bench.run(options(), progress);
+        String table = measureServer(progress);
         PrintWriter out = spec.commandLine().getOut();
         out.print(table);
         out.println();
         out.flush();
+        if (serverOnly) {
+            return ExitCode.OK;
+        }
         if (!brief) {
             // it starts five more servers
             progress.println("security");
@@ -134,6 +140,21 @@ final class BenchCommand implements Callable<Integer> {
         measureOperators(progress, out);
         out.flush();
         return ExitCode.OK;
+    }
+
+    private String measureServer(PrintStream progress) {
+        if (etcd == null) {
+            return Bench.run(options(), progress);
+        }
+        EtcdOptions keys = new EtcdOptions(new EtcdAccess().to(etcd).servers(), null, null, null, prefix);
+        EtcdStore.open(keys).close(); // fails early; while open, it would be sent every change
+        try {
+            return Bench.run(options(), progress);
+        } finally {
+            try (EtcdStore store = EtcdStore.open(keys)) {
+                store.deleteAll();
+            }
+        }
     }
 
     private void measureOperators(PrintStream progress, PrintWriter out) throws Exception {
@@ -208,30 +229,20 @@ final class BenchCommand implements Callable<Integer> {
     }
 
     private BenchOptions options() {
-        List<String> java = java();
         int filled = atLeast("--objects", objects, brief ? OBJECTS_SHORT : OBJECTS, 1000);
-        List<String> server = new ArrayList<>(java);
+        List<String> server = ThisJvm.running(Davit.class);
         server.addAll(1, roomFor(filled));
-        server.add(Davit.class.getName());
         server.add("up");
         return new BenchOptions(
                 server,
-                java,
+                ThisJvm.running(RawServer.class),
                 filled,
                 atLeast("--watchers", watchers, brief ? WATCHERS_SHORT : WATCHERS, 1),
+                brief ? DEFINITIONS_SHORT : DEFINITIONS,
                 Duration.ofSeconds(brief ? 2 : 10),
                 brief ? 1 : 5,
-                peer());
-    }
-
-    private BenchOptions.@Nullable Peer peer() {
-        if (peer == null) {
-            return null;
-        }
-        if (token == null) {
-            throw new ParameterException(spec.commandLine(), "--peer needs --token");
-        }
-        return new BenchOptions.Peer(peer, token, peerProcesses);
+                etcd == null ? List.of() : List.of("--etcd-servers", etcd, "--etcd-prefix", prefix),
+                peer.read());
     }
 
     private int atLeast(String option, @Nullable Integer given, int normal, int least) {
@@ -245,15 +256,5 @@ final class BenchCommand implements Callable<Integer> {
     private static List<String> roomFor(int objects) {
         long needed = objects * ROOM_PER_OBJECT;
         return needed <= Runtime.getRuntime().maxMemory() ? List.of() : List.of("-Xmx" + (needed >> 20) + "m");
-    }
-
-    /** The JVM and its flags as this process was started with them: the server is measured as {@code davit up} runs it. */
-    private static List<String> java() {
-        List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
-        command.add("-cp");
-        command.add(System.getProperty("java.class.path"));
-        return command;
     }
 }

@@ -12,6 +12,7 @@ import io.davit.storage.UnavailableException;
 import io.davit.storage.WatchListener;
 import io.davit.storage.etcd.connection.Members;
 import io.davit.storage.watch.Watches;
+import io.etcd.jetcd.api.DeleteRangeRequest;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.ResponseOp;
 import io.etcd.jetcd.api.TxnResponse;
@@ -150,6 +151,18 @@ public final class EtcdStore implements Store {
             catchUp();
             compact(revision());
         }
+    }
+
+    /** Deletes every key under the prefix in one step. No server may be using them. */
+    public void deleteAll() {
+        requireOpen();
+        KeySpace.Range all = keys.all();
+        members.write(
+                KVGrpc.getDeleteRangeMethod(),
+                DeleteRangeRequest.newBuilder()
+                        .setKey(all.begin())
+                        .setRangeEnd(all.end())
+                        .build());
     }
 
     @Override

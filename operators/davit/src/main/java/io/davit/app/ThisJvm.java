@@ -1,0 +1,55 @@
+package io.davit.app;
+
+import java.io.File;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Commands that start another process like this one: the same JVM, flags and classes. */
+final class ThisJvm {
+
+    /** What starts classes out of the one jar that has all libraries inside. */
+    private static final String LAUNCHER = "org.springframework.boot.loader.launch.PropertiesLauncher";
+
+    private static final String MAIN = "-Dloader.main=";
+
+    private ThisJvm() {}
+
+    /** Further flags of the JVM go in after the first word. */
+    static List<String> running(Class<?> main) {
+        List<String> command = plainlyRunning(main);
+        command.addAll(
+                1,
+                ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+                        .filter(flag -> !flag.startsWith(MAIN))
+                        .toList());
+        return command;
+    }
+
+    /** Without this JVM's flags, for a small program. */
+    static List<String> plainlyRunning(Class<?> main) {
+        List<String> command = new ArrayList<>();
+        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.addAll(List.of("-cp", classPath()));
+        command.addAll(isInOneJar() ? List.of(MAIN + main.getName(), LAUNCHER) : List.of(main.getName()));
+        return command;
+    }
+
+    static boolean isInOneJar() {
+        return ThisJvm.class
+                .getProtectionDomain()
+                .getCodeSource()
+                .getLocation()
+                .toString()
+                .contains("nested:");
+    }
+
+    private static String classPath() {
+        return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+                .map(entry -> Path.of(entry).toAbsolutePath().toString())
+                .collect(Collectors.joining(File.pathSeparator));
+    }
+}
