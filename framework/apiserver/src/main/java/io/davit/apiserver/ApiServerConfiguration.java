@@ -48,6 +48,7 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.reactor.netty.NettyReactiveWebServerFactory;
@@ -149,7 +150,9 @@ public class ApiServerConfiguration {
             all.add(new ClientCertificates());
         } else {
             all.add(new ProxiedUsers(proxies));
-            all.add(new ClientCertificates(options.keyring()::authority));
+            all.add(new ClientCertificates(
+                    () -> Stream.concat(Stream.of(options.keyring().authority()), options.clientAuthorities().stream())
+                            .toList()));
         }
         all.add(new StaticTokens(options.tokens()));
         all.add(new ServiceAccounts(accounts, use));
@@ -285,7 +288,8 @@ public class ApiServerConfiguration {
         factory.addServerCustomizers(server -> Compression.of(server)
                 .runOn(eventLoops)
                 .bindAddress(() -> new InetSocketAddress(options.address(), options.port()))
-                .secure(tls -> tls.sslContext(Tls.context(options.keyring(), ofProxies(options)))
+                .secure(tls -> tls.sslContext(
+                                Tls.context(options.keyring(), options::serving, otherAuthorities(options)))
                         .handshakeTimeout(HANDSHAKE))
                 .protocol(HttpProtocol.H2, HttpProtocol.HTTP11)
                 .http2Settings(ApiServerConfiguration::http2)
@@ -297,9 +301,12 @@ public class ApiServerConfiguration {
         return factory;
     }
 
-    private static List<X509Certificate> ofProxies(DavitServerOptions options) {
+    private static List<X509Certificate> otherAuthorities(DavitServerOptions options) {
         TrustedProxies proxies = options.proxies();
-        return proxies == null ? List.of() : proxies.authorities();
+        return Stream.concat(
+                        options.clientAuthorities().stream(),
+                        proxies == null ? Stream.empty() : proxies.authorities().stream())
+                .toList();
     }
 
     /** Clients put all their watches on one connection, and end many of them at once. */

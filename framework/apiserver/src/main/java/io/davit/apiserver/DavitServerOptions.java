@@ -8,6 +8,7 @@ import io.davit.apiserver.images.ImageReviews;
 import io.davit.apiserver.security.Authenticator;
 import io.davit.apiserver.security.StaticToken;
 import io.davit.apiserver.tracing.TracingSettings;
+import io.davit.pki.Credential;
 import io.davit.pki.Keyring;
 import io.davit.rbac.Authorizer;
 import io.davit.registry.admission.image.ImagePolicy;
@@ -16,6 +17,7 @@ import io.davit.registry.extension.AdmissionStep;
 import io.davit.registry.extension.Extensions;
 import io.davit.storage.Store;
 import java.nio.file.Path;
+import java.security.cert.X509Certificate;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -37,6 +39,8 @@ public final class DavitServerOptions implements Cloneable {
     private List<Authenticator> authenticators = List.of();
     private Predicate<String> anonymousPaths = path -> true;
     private boolean bootstrapTokens;
+    private @Nullable Credential serving;
+    private List<X509Certificate> clientAuthorities = List.of();
     private @Nullable TrustedProxies proxies;
     private Duration eventTtl = EventExpiry.DEFAULT;
     private boolean serviceAccounts;
@@ -165,6 +169,25 @@ public final class DavitServerOptions implements Cloneable {
 
     public DavitServerOptions withProxies(TrustedProxies trusted) {
         return with(copy -> copy.proxies = trusted);
+    }
+
+    /** What the server shows to its clients. */
+    public Credential serving() {
+        return serving == null ? keyring.servingWithAuthority() : serving;
+    }
+
+    /** Shows this certificate instead of the keyring's. Nobody renews it, and the server's own kubeconfig does not trust it. */
+    public DavitServerOptions withServing(Credential other) {
+        return with(copy -> copy.serving = other);
+    }
+
+    /** Whose client certificates name a user, beside those of the keyring's authority. */
+    public List<X509Certificate> clientAuthorities() {
+        return clientAuthorities;
+    }
+
+    public DavitServerOptions withClientAuthorities(List<X509Certificate> others) {
+        return with(copy -> copy.clientAuthorities = List.copyOf(others));
     }
 
     /** How long Events stay after their last write; zero keeps them for ever. */

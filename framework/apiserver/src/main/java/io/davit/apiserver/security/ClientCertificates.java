@@ -19,16 +19,16 @@ public final class ClientCertificates implements Authenticator {
 
     private static final Distribution EXPIRATION = Metrics.CLIENT_CERTIFICATE_EXPIRATION.with();
 
-    private final @Nullable Supplier<X509Certificate> authority;
+    private final @Nullable Supplier<List<X509Certificate>> authorities;
 
     /** For a server that no client reaches with a certificate of another authority. */
     public ClientCertificates() {
-        this.authority = null;
+        this.authorities = null;
     }
 
-    /** @param authority whose certificates count: others are a proxy's */
-    public ClientCertificates(Supplier<X509Certificate> authority) {
-        this.authority = authority;
+    /** @param authorities whose certificates count: others are a proxy's */
+    public ClientCertificates(Supplier<List<X509Certificate>> authorities) {
+        this.authorities = authorities;
     }
 
     @Override
@@ -37,7 +37,7 @@ public final class ClientCertificates implements Authenticator {
         Identity certified = connection == null ? null : connection.certified();
         if (connection == null
                 || certified == null
-                || (authority != null && !connection.isSignedBy(List.of(authority.get())))) {
+                || (authorities != null && !connection.isSignedBy(authorities.get()))) {
             return null;
         }
         long secondsLeft = connection.secondsLeft();

@@ -16,7 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Trusts the client certificates of the keyring's authority, and those of proxies.
+ * Trusts the client certificates of the keyring's authority, and those of the others that it is given.
  *
  * <p>Who comes with another is refused in the handshake, where TLS has no words for the reason: the log has them, at most once in a while.
  */
@@ -26,15 +26,15 @@ final class ClientTrust extends X509ExtendedTrustManager {
     private static final long WHILE = 10_000_000_000L;
 
     private final Keyring keyring;
-    private final List<X509Certificate> ofProxies;
+    private final List<X509Certificate> others;
     private final AtomicLong told = new AtomicLong(System.nanoTime() - WHILE);
     private volatile Trusted trusted;
 
     private record Trusted(X509Certificate authority, X509ExtendedTrustManager manager) {}
 
-    ClientTrust(Keyring keyring, List<X509Certificate> ofProxies) {
+    ClientTrust(Keyring keyring, List<X509Certificate> others) {
         this.keyring = keyring;
-        this.ofProxies = ofProxies;
+        this.others = others;
         this.trusted = trusting(keyring.authority());
     }
 
@@ -124,6 +124,6 @@ final class ClientTrust extends X509ExtendedTrustManager {
     }
 
     private List<X509Certificate> authorities(X509Certificate authority) {
-        return Stream.concat(Stream.of(authority), ofProxies.stream()).toList();
+        return Stream.concat(Stream.of(authority), others.stream()).toList();
     }
 }

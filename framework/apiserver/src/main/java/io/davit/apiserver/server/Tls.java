@@ -1,5 +1,6 @@
 package io.davit.apiserver.server;
 
+import io.davit.pki.Credential;
 import io.davit.pki.Keyring;
 import io.davit.pki.ServingKeyManager;
 import io.netty.handler.ssl.ApplicationProtocolConfig;
@@ -14,6 +15,7 @@ import io.netty.handler.ssl.SupportedCipherSuiteFilter;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.util.List;
+import java.util.function.Supplier;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
@@ -35,13 +37,13 @@ public final class Tls {
 
     private Tls() {}
 
-    /** @param ofProxies the authorities of proxies that show a certificate of their own */
-    public static SslContext context(Keyring keyring, List<X509Certificate> ofProxies) {
+    /** @param others the authorities of client certificates beside the keyring's, such as those of proxies */
+    public static SslContext context(Keyring keyring, Supplier<Credential> serving, List<X509Certificate> others) {
         try {
             SSLContext tls = SSLContext.getInstance("TLS");
             tls.init(
-                    new KeyManager[] {new ServingKeyManager(keyring::servingWithAuthority)},
-                    new TrustManager[] {new ClientTrust(keyring, ofProxies)},
+                    new KeyManager[] {new ServingKeyManager(serving)},
+                    new TrustManager[] {new ClientTrust(keyring, others)},
                     null);
             return new JdkSslContext(
                     tls,
