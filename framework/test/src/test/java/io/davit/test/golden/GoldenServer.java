@@ -10,7 +10,6 @@ import io.davit.pki.Keyring;
 import io.davit.pki.Pem;
 import io.davit.registry.request.Caller;
 import io.davit.storage.Store;
-import io.davit.storage.memory.MemoryStore;
 import io.davit.test.TestControllers;
 import io.davit.test.TestNodes;
 import io.fabric8.kubernetes.client.Config;
@@ -30,14 +29,18 @@ import java.util.Map;
 /** The API layer in this JVM with the users that cases come as. */
 final class GoldenServer implements AutoCloseable {
 
-    private final Store store = MemoryStore.create();
+    private final Store store;
     private final OperatorClock clock = new OperatorClock(Clock.systemUTC());
     private final DavitServer davit;
     private final Server server;
     private final List<TestControllers.Running> controllers;
 
-    /** @param controllers run beside it */
-    GoldenServer(Path users, List<TestControllers> controllers) throws IOException {
+    /**
+     * @param store is closed with it
+     * @param controllers run beside it
+     */
+    GoldenServer(Store store, Path users, List<TestControllers> controllers) throws IOException {
+        this.store = store;
         Keyring keyring = Keyring.inMemory(HostNames.ofApiServer("10.0.0.1"), Clock.systemUTC());
         List<StaticToken> tokens = new ArrayList<>();
         Map<String, String> byUser = new HashMap<>();

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.fail;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
+import io.davit.storage.Store;
+import io.davit.storage.memory.MemoryStore;
 import io.davit.test.TestControllers;
 import io.davit.test.golden.GoldenRun.Problem;
 import java.io.IOException;
@@ -35,6 +37,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.TestInstance;
 
 /**
  * Golden cases against the API layer in this JVM, over real HTTPS: those that expect controllers where {@link TestControllers} are on the
@@ -48,7 +51,8 @@ import org.junit.jupiter.api.TestFactory;
  *
  * <p>{@code -Dgolden=write/,crd/table-columns} runs only cases whose names contain one of these.
  */
-class GoldenTest {
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+public class GoldenTest {
 
     /** Cases wait for one another's sleeps more than for the processor. */
     private static final int AT_ONCE = 12;
@@ -68,21 +72,33 @@ class GoldenTest {
             .map(ServiceLoader.Provider::get)
             .toList();
 
-    private static GoldenServer davit;
-    private static Path root;
-    private static KnownFailures known;
-    private static Set<String> alone;
+    private GoldenServer davit;
+    private Path root;
+    private KnownFailures known;
+    private Set<String> alone;
 
     @BeforeAll
-    static void start() throws Exception {
+    void start() throws Exception {
         root = folder();
-        known = KnownFailures.read(root.resolve("known-failures.txt"));
+        List<String> listed = new ArrayList<>(Files.readAllLines(root.resolve("known-failures.txt")));
+        listed.addAll(differencesOfTheStore());
+        known = KnownFailures.of(listed);
         alone = lines("alone.txt");
-        davit = new GoldenServer(root.resolve("users.csv"), CONTROLLERS);
+        davit = new GoldenServer(store(), root.resolve("users.csv"), CONTROLLERS);
+    }
+
+    /** Where the server keeps its objects. */
+    protected Store store() throws IOException {
+        return MemoryStore.create();
+    }
+
+    /** Further lines as in {@code known-failures.txt}. */
+    protected List<String> differencesOfTheStore() {
+        return List.of();
     }
 
     @AfterAll
-    static void stop() throws Exception {
+    void stop() throws Exception {
         davit.close();
         Report.write(Path.of("target", "golden-report.txt"), RESULTS);
     }
@@ -116,7 +132,7 @@ class GoldenTest {
     }
 
     /** A case that must be alone takes all seats, and so may move the time. */
-    private static List<Problem> run(GoldenCase golden) throws Exception {
+    private List<Problem> run(GoldenCase golden) throws Exception {
         boolean lone = alone.contains(golden.name());
         int needed = lone ? AT_ONCE : 1;
         SEATS.acquire(needed);
@@ -132,7 +148,7 @@ class GoldenTest {
         }
     }
 
-    private static void judge(GoldenCase golden, Optional<Future<List<Problem>>> run) throws Exception {
+    private void judge(GoldenCase golden, Optional<Future<List<Problem>>> run) throws Exception {
         assumeTrue(!known.listsAll(golden.name()), "known to fail");
         assumeTrue(run.isPresent(), "this case runs kubectl, which is not on the PATH");
         List<Problem> problems = new ArrayList<>();
@@ -154,13 +170,13 @@ class GoldenTest {
     }
 
     /** What is not known yet. */
-    private static List<Problem> news(GoldenCase golden, List<Problem> problems) {
+    private List<Problem> news(GoldenCase golden, List<Problem> problems) {
         return problems.stream()
                 .filter(each -> !known.lists(golden.name(), each.step()))
                 .toList();
     }
 
-    private static void adviseOnPassing(GoldenCase golden, List<Problem> problems) {
+    private void adviseOnPassing(GoldenCase golden, List<Problem> problems) {
         List<String> passing = new ArrayList<>(known.steps(golden.name()));
         problems.forEach(each -> passing.remove(each.step()));
         if (!passing.isEmpty()) {
@@ -181,7 +197,7 @@ class GoldenTest {
         return Stream.of(wanted.split(",")).anyMatch(name::contains);
     }
 
-    private static Set<String> lines(String file) throws Exception {
+    private Set<String> lines(String file) throws Exception {
         Path list = root.resolve(file);
         Set<String> names = new TreeSet<>();
         if (Files.exists(list)) {

@@ -1,8 +1,5 @@
 package io.davit.test.golden;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,10 +20,6 @@ final class KnownFailures {
 
     private KnownFailures(Map<String, Map<String, String>> reasons) {
         this.reasons = reasons;
-    }
-
-    static KnownFailures read(Path file) throws IOException {
-        return of(Files.readAllLines(file));
     }
 
     static KnownFailures of(List<String> lines) {
