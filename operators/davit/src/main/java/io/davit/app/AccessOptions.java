@@ -83,6 +83,10 @@ final class AccessOptions {
     @Mixin
     private AuthorizationFlags authorization = new AuthorizationFlags();
 
+    String bindAddress() {
+        return bind;
+    }
+
     Reach reach() {
         return Reach.of(bind, advertised).behind(others);
     }

@@ -39,6 +39,8 @@ public final class Davit implements Runnable {
             RightsCommand.class,
             SnapshotCommand.class,
             StoreCommand.class,
+            EnvtestCommand.class,
+            KubeApiServerCommand.class,
             TestCommand.class,
             BenchCommand.class,
             TrainCommand.class);

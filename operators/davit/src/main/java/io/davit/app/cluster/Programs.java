@@ -34,7 +34,8 @@ public final class Programs {
                                 + " https://github.com/etcd-io/etcd/releases and name it with --etcd-program"));
     }
 
-    static Optional<Path> find(String name) {
+    /** The program of this name on the PATH. */
+    public static Optional<Path> find(String name) {
         return find(name, PATH);
     }
 

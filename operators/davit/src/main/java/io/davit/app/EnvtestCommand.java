@@ -1,0 +1,91 @@
+package io.davit.app;
+
+import io.davit.apiserver.discovery.ServerVersion;
+import io.davit.apiserver.files.DataDirectory;
+import io.davit.app.cluster.Programs;
+import io.davit.app.envtest.Binaries;
+import io.davit.app.envtest.EtcdStandIn;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code davit envtest}: lets tests that start kube-apiserver and etcd start Davit. */
+@Command(
+        name = "envtest",
+        description = "Writes kube-apiserver, etcd and kubectl for the envtest of controller-runtime and fabric8's"
+                + " kube-api-test, and prints the variables that name them.",
+        footer = {"", "For example: eval \"$(davit envtest bin/envtest)\" && go test ./..."},
+        mixinStandardHelpOptions = true)
+final class EnvtestCommand implements Callable<Integer> {
+
+    /** Most suites are over before the optimizing compiler pays. */
+    private static final String QUICK = "-XX:TieredStopAtLevel=1";
+
+    @Parameters(paramLabel = "DIR", description = "Where they go; it is made if it is missing.")
+    private Path directory = Path.of("");
+
+    @Option(names = "--kubectl", paramLabel = "FILE", description = "The real kubectl (default: the one on the PATH).")
+    private @Nullable Path kubectl;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Override
+    public Integer call() {
+        Path place = directory.toAbsolutePath().normalize();
+        try {
+            new Binaries(apiServer(), etcd(), kubectl(), ServerVersion.GIT_VERSION.substring(1)).writeTo(place);
+        } catch (FileAlreadyExistsException e) {
+            throw new Problem(e.getFile() + " is there already, and is not Davit's: choose another directory", e);
+        } catch (IOException e) {
+            throw new Problem("cannot write into " + directory + ": " + DataDirectory.describe(e), e);
+        }
+        PrintWriter out = spec.commandLine().getOut();
+        String quoted = "'" + place.toString().replace("'", "'\\''") + "'";
+        out.println("export KUBEBUILDER_ASSETS=" + quoted);
+        out.println("export KUBE_API_TEST_DIR=" + quoted);
+        out.flush();
+        return ExitCode.OK;
+    }
+
+    private static List<String> apiServer() {
+        List<String> command = ThisJvm.running(Davit.class);
+        command.add(1, QUICK);
+        command.add("kube-apiserver");
+        return command;
+    }
+
+    private static List<String> etcd() {
+        List<String> command = ThisJvm.plainlyRunning(EtcdStandIn.class);
+        command.addAll(1, List.of(QUICK, "-XX:+UseSerialGC", "-Xmx32m", "-XX:-UsePerfData"));
+        return command;
+    }
+
+    private @Nullable Path kubectl() throws IOException {
+        if (kubectl != null && (!Files.isExecutable(kubectl) || Files.isDirectory(kubectl))) {
+            throw new Problem("--kubectl: " + kubectl + " is no program that can be run");
+        }
+        Path found = kubectl == null ? Programs.find("kubectl").orElse(null) : kubectl;
+        if (found != null && Binaries.isOurs(found)) {
+            throw new Problem(found + " was written by davit envtest: name the real one with --kubectl");
+        }
+        if (found == null) {
+            PrintWriter err = spec.commandLine().getErr();
+            err.println(
+                    "davit envtest: there is no kubectl on the PATH. Go's envtest starts without it, fabric8's does not");
+            err.flush();
+        }
+        return found == null ? null : found.toAbsolutePath();
+    }
+}

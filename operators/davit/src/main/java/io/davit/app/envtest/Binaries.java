@@ -1,0 +1,88 @@
+package io.davit.app.envtest;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The three programs that envtest looks for, as shell scripts.
+ *
+ * @param apiServer the command behind {@code kube-apiserver}
+ * @param etcd the command behind {@code etcd}
+ * @param kubectl the real one; null where there is none
+ * @param version of Kubernetes, such as {@code 1.36.3}
+ */
+public record Binaries(
+        List<String> apiServer, List<String> etcd, @Nullable Path kubectl, String version) {
+
+    private static final String HEAD = "#!/bin/sh\n# Written by davit envtest.\n";
+    private static final List<String> NAMES = List.of("kube-apiserver", "etcd", "kubectl");
+
+    /**
+     * Writes them where Go's envtest looks, and links them where fabric8's does.
+     *
+     * @throws FileAlreadyExistsException when the directory has a program of these names that was not written here
+     */
+    public void writeTo(Path directory) throws IOException {
+        Files.createDirectories(directory);
+        for (String name : NAMES) {
+            requireOurs(directory.resolve(name));
+        }
+        // envtest runs both with --help at each start, to see which flags they have
+        write(directory.resolve("kube-apiserver"), help("Davit in place of kube-apiserver") + exec(apiServer));
+        write(directory.resolve("etcd"), help("Davit's stand-in for etcd") + exec(etcd));
+        write(
+                directory.resolve("kubectl"),
+                kubectl == null
+                        ? "echo 'kubectl is not installed: install it, and run davit envtest again' >&2\nexit 127\n"
+                        : exec(List.of(kubectl.toString())));
+        Path ofFabric8 = Files.createDirectories(directory.resolve("k8s")).resolve(version + "-" + platform());
+        if (Files.notExists(ofFabric8, LinkOption.NOFOLLOW_LINKS)) {
+            Files.createSymbolicLink(ofFabric8, Path.of(".."));
+        }
+    }
+
+    /** Whether the file is one of these scripts. */
+    public static boolean isOurs(Path file) throws IOException {
+        try (var in = Files.newInputStream(file)) {
+            return new String(in.readNBytes(HEAD.length()), StandardCharsets.ISO_8859_1).equals(HEAD);
+        }
+    }
+
+    private static void requireOurs(Path file) throws IOException {
+        if (Files.exists(file) && !isOurs(file)) {
+            throw new FileAlreadyExistsException(file.toString());
+        }
+    }
+
+    private static String platform() {
+        String system = System.getProperty("os.name").toLowerCase(Locale.ROOT).contains("mac") ? "darwin" : "linux";
+        return system + "-"
+                + System.getProperty("os.arch").replace("aarch64", "arm64").replace("x86_64", "amd64");
+    }
+
+    private static String help(String text) {
+        return "case \"${1:-}\" in -h | --help) echo " + quoted(text) + "; exit 0 ;; esac\n";
+    }
+
+    private static String exec(List<String> command) {
+        return command.stream().map(Binaries::quoted).collect(Collectors.joining(" ", "exec ", " \"$@\"\n"));
+    }
+
+    private static String quoted(String word) {
+        return "'" + word.replace("'", "'\\''") + "'";
+    }
+
+    private static void write(Path file, String body) throws IOException {
+        Files.writeString(file, HEAD + body);
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
+    }
+}

@@ -1,0 +1,66 @@
+package io.davit.app.envtest;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+
+/**
+ * Answers the health check that envtest waits for before it starts the API server, and nothing else: the objects are in the API server's memory.
+ *
+ * <p>It uses no library, so that it answers before envtest asks a second time.
+ */
+public final class EtcdStandIn {
+
+    private static final String FLAG = "listen-client-urls";
+    private static final int DEFAULT_PORT = 2379;
+    private static final int PATIENCE_MILLIS = 1000;
+    private static final String HEALTHY =
+            "HTTP/1.0 200 OK\r\nContent-Type: application/json\r\n\r\n{\"health\":\"true\"}";
+    private static final String OTHER =
+            "HTTP/1.0 501 Not Implemented\r\n\r\nDavit's stand-in for etcd only answers /health";
+
+    private EtcdStandIn() {}
+
+    /** Takes etcd's flags, and listens on loopback at the port of {@code --listen-client-urls}. */
+    public static void main(String... flags) throws IOException {
+        try (ServerSocket server = new ServerSocket(port(flags), 0, InetAddress.getLoopbackAddress())) {
+            while (true) {
+                answer(server.accept());
+            }
+        }
+    }
+
+    static int port(String... flags) {
+        for (int i = 0; i < flags.length; i++) {
+            int equals = flags[i].indexOf('=');
+            String name = equals < 0 ? flags[i] : flags[i].substring(0, equals);
+            if (name.endsWith(FLAG) && (equals >= 0 || i + 1 < flags.length)) {
+                String urls = equals < 0 ? flags[i + 1] : flags[i].substring(equals + 1);
+                return URI.create(urls.split(",")[0]).getPort();
+            }
+        }
+        return DEFAULT_PORT;
+    }
+
+    private static void answer(Socket client) {
+        try (client) {
+            client.setSoTimeout(PATIENCE_MILLIS);
+            BufferedReader lines =
+                    new BufferedReader(new InputStreamReader(client.getInputStream(), StandardCharsets.ISO_8859_1));
+            String request = lines.readLine();
+            String header = request;
+            while (header != null && !header.isEmpty()) {
+                header = lines.readLine();
+            }
+            String answer = request != null && request.startsWith("GET /health") ? HEALTHY : OTHER;
+            client.getOutputStream().write(answer.getBytes(StandardCharsets.ISO_8859_1));
+        } catch (IOException gone) {
+            // the client asks again
+        }
+    }
+}
