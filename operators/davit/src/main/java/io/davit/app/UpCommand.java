@@ -89,6 +89,9 @@ final class UpCommand implements Callable<Integer> {
     private @Nullable Path schedulers;
 
     @Mixin
+    private KubeconfigSecret secret = new KubeconfigSecret();
+
+    @Mixin
     private SharingFlags sharing = new SharingFlags();
 
     @Mixin
@@ -141,6 +144,7 @@ final class UpCommand implements Callable<Integer> {
             throw new ParameterException(spec.commandLine(), "--port must be between 0 and 65535, not " + port);
         }
         Logging.verbosity(verbosity.length);
+        secret.check();
         Path directory = dataDirectory();
         Sharing shared = sharing.read(inMemory ? null : directory, access.reach());
         if (shared != null && damaged) {
@@ -183,6 +187,7 @@ final class UpCommand implements Callable<Integer> {
         if (directory != null) {
             sharing.tellHowToJoin(out, directory, launch.kubeconfig());
         }
+        secret.follow(launch.kubeconfig());
         new FullHeap(this::endWithoutMemory).watch();
         AtomicInteger code = new AtomicInteger(ExitCode.OK);
         launch.whenLost(cause -> {

@@ -18,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -53,6 +54,33 @@ public record Access(
     /** @throws ClientException when the file is missing or its current context is not whole */
     public static Access read(Path kubeconfig) {
         return new Reading(kubeconfig, parse(kubeconfig)).access();
+    }
+
+    /**
+     * As the service account of the pod that this runs in. Its token is replaced now and then: ask again for each use.
+     *
+     * @throws ClientException outside of a pod that has a token
+     */
+    public static Access ofPod() {
+        String host = System.getenv("KUBERNETES_SERVICE_HOST");
+        if (host == null) {
+            throw new ClientException("this is no pod: the variable KUBERNETES_SERVICE_HOST is not set");
+        }
+        String port = System.getenv().getOrDefault("KUBERNETES_SERVICE_PORT", "443");
+        Path account = Path.of("/var/run/secrets/kubernetes.io/serviceaccount");
+        Function<String, String> file = name -> SavedText.read("the service account's file", account.resolve(name))
+                .strip();
+        try {
+            return new Access(
+                    URI.create("https://" + (host.contains(":") ? "[" + host + "]" : host) + ":" + port),
+                    Pem.certificates(file.apply("ca.crt").getBytes(StandardCharsets.US_ASCII)),
+                    false,
+                    null,
+                    file.apply("token"),
+                    file.apply("namespace"));
+        } catch (GeneralSecurityException | UnusableFileException e) {
+            throw new ClientException("cannot sign in as the pod: " + e.getMessage(), e);
+        }
     }
 
     /**

@@ -1,0 +1,5 @@
+apiVersion: v2
+name: davit-control-plane
+version: '0.1.0-SNAPSHOT'
+appVersion: '0.1.0-SNAPSHOT'
+description: A virtual cluster. Davit runs in one pod with a store of its own, behind a Service.

@@ -1,0 +1,28 @@
+{{- /* Each release is a cluster, and everything is called as the release is. A Service's name must start with a letter. */}}
+{{- define "controlPlane.name" -}}
+{{- if not (regexMatch "^[a-z]([-a-z0-9]{0,50}[a-z0-9])?$" .Release.Name) }}
+{{- fail "the release's name becomes a Service's: it must start with a letter, have no dots, and at most 52 characters" }}
+{{- end }}
+{{- .Release.Name }}
+{{- end }}
+
+{{- define "controlPlane.host" -}}
+{{ include "controlPlane.name" . }}.{{ .Release.Namespace }}.svc
+{{- end }}
+
+{{- define "controlPlane.selector" -}}
+app.kubernetes.io/name: {{ .Chart.Name }}
+app.kubernetes.io/instance: {{ .Release.Name | quote }}
+{{- end }}
+
+{{- define "controlPlane.labels" -}}
+{{ include "controlPlane.selector" . }}
+app.kubernetes.io/version: {{ .Chart.AppVersion | replace "+" "_" | trunc 63 | quote }}
+app.kubernetes.io/managed-by: {{ .Release.Service }}
+{{- end }}
+
+{{- define "controlPlane.metadata" -}}
+name: {{ include "controlPlane.name" . | quote }}
+namespace: {{ .Release.Namespace | quote }}
+labels: {{- include "controlPlane.labels" . | nindent 2 }}
+{{- end }}

@@ -1,0 +1,27 @@
+apiVersion: v1
+kind: Service
+metadata:
+  {{- include "controlPlane.metadata" . | nindent 2 }}
+  {{- with .Values.service.annotations }}
+  annotations: {{- toYaml . | nindent 4 }}
+  {{- end }}
+spec:
+  type: {{ .Values.service.type }}
+  selector: {{- include "controlPlane.selector" . | nindent 4 }}
+  ports:
+  - name: https
+    port: {{ .Values.service.port }}
+    targetPort: https
+{{- if .Values.networkPolicy.enabled }}
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata: {{- include "controlPlane.metadata" . | nindent 2 }}
+spec:
+  podSelector:
+    matchLabels: {{- include "controlPlane.selector" . | nindent 6 }}
+  ingress:
+  - ports:
+    - port: https
+    from: {{- toYaml .Values.networkPolicy.from | nindent 4 }}
+{{- end }}

@@ -1,0 +1,76 @@
+global:
+  # What comes before the name of the image, such as registry.example.com/davit.
+  imageRegistry: ""
+
+image:
+  repository: davit
+  # By default the chart's appVersion.
+  tag: ""
+  pullPolicy: IfNotPresent
+imagePullSecrets: []
+
+# Simulated nodes. With 0, pods of the virtual cluster stay Pending.
+nodes: 1
+# Further flags of davit up, such as --keep-history=1h.
+extraArgs: []
+# Further variables, such as those with a valueFrom.
+env: []
+javaOptions: -XX:MaxRAMPercentage=60
+
+service:
+  type: ClusterIP
+  port: 443
+  annotations: {}
+# The domain of the cluster around, for the Service's name in the certificate.
+clusterDomain: cluster.local
+# Further names and addresses for the certificate, such as a load balancer's.
+tlsSans: []
+
+kubeconfig:
+  # The server in the Secret with the administrator's kubeconfig. By default the Service; another host must be in tlsSans.
+  server: ""
+
+persistence:
+  # false loses objects and certificates with the pod.
+  enabled: true
+  size: 5Gi
+  # By default the cluster's default class.
+  storageClassName: ""
+  # What becomes of the volume with helm uninstall: Retain or Delete.
+  whenDeleted: Retain
+
+networkPolicy:
+  # Only the peers in from may connect; by default, the pods of the release's namespace.
+  enabled: false
+  from:
+  - podSelector: {}
+
+resources:
+  requests:
+    cpu: 100m
+    memory: 1Gi
+  limits:
+    memory: 1Gi
+
+podSecurityContext:
+  runAsNonRoot: true
+  # null where the cluster chooses them, as OpenShift does.
+  runAsUser: 1000
+  fsGroup: 1000
+  fsGroupChangePolicy: OnRootMismatch
+  seccompProfile:
+    type: RuntimeDefault
+securityContext:
+  allowPrivilegeEscalation: false
+  readOnlyRootFilesystem: true
+  capabilities:
+    drop: [ALL]
+
+priorityClassName: ""
+podLabels: {}
+podAnnotations: {}
+volumes: []
+volumeMounts: []
+nodeSelector: {}
+tolerations: []
+affinity: {}

@@ -1,0 +1,22 @@
+apiVersion: v2
+name: davit-operators
+version: '0.1.0-SNAPSHOT'
+appVersion: '0.1.0-SNAPSHOT'
+description: Davit's operators for backups, snapshots of etcd and autoscaling, and its admission webhook service.
+dependencies:
+- name: davit-backup
+  alias: backup
+  version: '0.1.0-SNAPSHOT'
+  condition: backup.enabled
+- name: davit-etcd-snapshot
+  alias: etcd-snapshot
+  version: '0.1.0-SNAPSHOT'
+  condition: etcd-snapshot.enabled
+- name: davit-hpa
+  alias: hpa
+  version: '0.1.0-SNAPSHOT'
+  condition: hpa.enabled
+- name: davit-admission-webhooks
+  alias: admission-webhooks
+  version: '0.1.0-SNAPSHOT'
+  condition: admission-webhooks.enabled

@@ -1,0 +1,222 @@
+package io.davit.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.davit.app.client.Access;
+import io.davit.app.client.Api;
+import io.davit.app.cluster.Programs;
+import io.davit.node.Nodes;
+import io.davit.scheduler.autoscaler.ScaleDownTimes;
+import io.fabric8.kubernetes.api.model.NamespaceBuilder;
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The charts that are written by hand, with the helm on the PATH. {@code -Ddavit.chart.update} rewrites the golden files. */
+class ChartsTest {
+
+    private static final String OPERATORS = "../../charts/operators";
+    private static final String CONTROL_PLANE = "../../charts/control-plane";
+    private static final Path GOLDEN = Path.of("src/test/resources/charts");
+
+    @TempDir
+    static Path temp;
+
+    private static Launch host;
+    private static KubernetesClient client;
+
+    @BeforeAll
+    static void start() {
+        assumeTrue(Programs.find("helm").isPresent(), "helm is not on the PATH: nothing to test with");
+        host = Launch.of(new Launch.Plan(
+                null,
+                true,
+                0,
+                temp.resolve("kubeconfig"),
+                Duration.ofMinutes(5),
+                ControllerNames.withNodes(ControllerNames.known(), Nodes.alike(2), ScaleDownTimes.USUAL),
+                null,
+                false,
+                Reach.THIS_MACHINE,
+                UnaryOperator.identity(),
+                null));
+        client = new KubernetesClientBuilder()
+                .withConfig(Config.fromKubeconfig(host.kubeconfig().toFile()))
+                .build();
+        client.resource(new NamespaceBuilder()
+                        .withNewMetadata()
+                        .withName("strict")
+                        .withLabels(Map.of("pod-security.kubernetes.io/enforce", "restricted"))
+                        .endMetadata()
+                        .build())
+                .create();
+    }
+
+    @AfterAll
+    static void stop() {
+        if (host != null) {
+            client.close();
+            host.close();
+        }
+    }
+
+    @Test
+    void theControlPlaneIsAsRecorded() throws Exception {
+        assertGolden(
+                "control-plane.yaml",
+                helm(
+                        "template blue " + CONTROL_PLANE
+                                + " --set networkPolicy.enabled=true,global.imageRegistry=registry.example.com,tlsSans={blue.example.com}"));
+    }
+
+    /** The parts have golden tests of their own. */
+    @Test
+    void theOperatorsAreTheRecordedPartsAndEachCanBeLeftOut() throws Exception {
+        assertGolden("operators.txt", String.join("\n", sources(helm("template davit " + OPERATORS))) + "\n");
+        for (String part : List.of("backup", "etcd-snapshot", "hpa", "admission-webhooks")) {
+            assertThat(sources(helm("template davit " + OPERATORS + " --set " + part + ".enabled=false")))
+                    .isNotEmpty()
+                    .noneMatch(source -> source.contains("/" + part + "/"));
+        }
+    }
+
+    @Test
+    void mistakesInValuesAreNamed() {
+        assertThatThrownBy(() -> helm("template davit " + OPERATORS + " --set bakup.enabled=false"))
+                .hasMessageContaining("bakup");
+        assertThatThrownBy(() -> helm("template davit " + OPERATORS + " --set hpa.replicas=many"))
+                .hasMessageContaining("replicas");
+        assertThatThrownBy(() -> helm("template blue " + CONTROL_PLANE + " --set persistence.whenDeleted=Keep"))
+                .hasMessageContaining("whenDeleted");
+    }
+
+    @Test
+    void theOperatorsInstallUpgradeAndLeaveOnlyWhatTheySay() throws Exception {
+        String notes = helm("install davit " + OPERATORS + " --wait --timeout 2m");
+        assertThat(client.apps().deployments().inNamespace("strict").list().getItems())
+                .hasSize(5)
+                .allMatch(each ->
+                        each.getSpec().getReplicas().equals(each.getStatus().getReadyReplicas()));
+
+        helm("upgrade davit " + OPERATORS + " --set backup.enabled=false");
+        helm("uninstall davit --wait");
+
+        assertThat(client.apiextensions()
+                        .v1()
+                        .customResourceDefinitions()
+                        .list()
+                        .getItems())
+                .hasSize(8)
+                .allSatisfy(
+                        each -> assertThat(notes).contains(each.getMetadata().getName()));
+        String release = "app.kubernetes.io/instance=davit";
+        assertThat(client.apps()
+                        .deployments()
+                        .inAnyNamespace()
+                        .withLabelSelector(release)
+                        .list()
+                        .getItems())
+                .isEmpty();
+        assertThat(client.rbac()
+                        .clusterRoleBindings()
+                        .withLabelSelector(release)
+                        .list()
+                        .getItems())
+                .isEmpty();
+        assertThat(client.admissionRegistration()
+                        .v1()
+                        .validatingAdmissionPolicies()
+                        .list()
+                        .getItems())
+                .as("they guard the kinds that stay")
+                .isNotEmpty()
+                .allMatch(policy -> policy.getMetadata().getName().endsWith(".davit.io"));
+    }
+
+    @Test
+    void eachVirtualClusterHasItsVolumeAndMayWriteOnlyItsOwnKubeconfig() throws Exception {
+        helm("install blue " + CONTROL_PLANE + " --wait --timeout 2m");
+        helm("install green " + CONTROL_PLANE + " --wait --timeout 2m");
+        assertThat(client.persistentVolumeClaims().inNamespace("strict").list().getItems())
+                .extracting(claim -> claim.getMetadata().getName())
+                .containsExactly("data-blue-0", "data-green-0");
+        String token = client.serviceAccounts()
+                .inNamespace("strict")
+                .withName("blue")
+                .tokenRequest()
+                .getStatus()
+                .getToken();
+        Access blue =
+                new Access(host.address(), Access.read(host.kubeconfig()).authorities(), false, null, token, "strict");
+        String kubeconfig = KubeconfigSecret.text(host.kubeconfig(), host.address());
+
+        KubeconfigSecret.write(blue, "blue-kubeconfig", kubeconfig);
+
+        assertThatThrownBy(() -> KubeconfigSecret.write(blue, "green-kubeconfig", kubeconfig))
+                .hasMessageContaining("forbidden");
+        helm("upgrade blue " + CONTROL_PLANE + " --set nodes=2");
+        String stored = client.secrets()
+                .inNamespace("strict")
+                .withName("blue-kubeconfig")
+                .get()
+                .getData()
+                .get("kubeconfig");
+        try (Api reader = new Api(Access.read(
+                Files.write(temp.resolve("stored"), Base64.getDecoder().decode(stored))))) {
+            assertThat(reader.get("/api/v1/namespaces").ok()).isTrue();
+        }
+        assertThat(KubeconfigSecret.text(host.kubeconfig(), URI.create("https://blue.strict.svc:443")))
+                .contains("server: https://blue.strict.svc:443");
+    }
+
+    private static List<String> sources(String manifests) {
+        return manifests
+                .lines()
+                .filter(line -> line.startsWith("# Source: "))
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    private static void assertGolden(String name, String text) throws IOException {
+        if (System.getProperty("davit.chart.update") != null) {
+            Files.writeString(Files.createDirectories(GOLDEN).resolve(name), text);
+        }
+        assertThat(GOLDEN.resolve(name)).content().isEqualToNormalizingWhitespace(text);
+    }
+
+    /** What it has printed; a failure has what it has complained of. */
+    private static String helm(String arguments) throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(List.of("helm", "--namespace", "strict"));
+        command.addAll(List.of(arguments.split(" ")));
+        Path out = temp.resolve("out");
+        Path err = temp.resolve("err");
+        ProcessBuilder helm =
+                new ProcessBuilder(command).redirectOutput(out.toFile()).redirectError(err.toFile());
+        helm.environment().put("KUBECONFIG", host.kubeconfig().toString());
+        helm.environment().put("HOME", temp.toString());
+        Process running = helm.start();
+        assertThat(running.waitFor(3, TimeUnit.MINUTES)).isTrue();
+        if (running.exitValue() != 0) {
+            throw new IllegalStateException(Files.readString(err));
+        }
+        return Files.readString(out);
+    }
+}
