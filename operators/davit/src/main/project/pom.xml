@@ -71,6 +71,53 @@
         <groupId>org.springframework.boot</groupId>
         <artifactId>spring-boot-maven-plugin</artifactId>
       </plugin>
+      <!-- The container image, without Docker: ./mvnw package jib:build -Dimage=NAME pushes it, jib:buildTar saves it as a file. -->
+      <plugin>
+        <groupId>com.google.cloud.tools</groupId>
+        <artifactId>jib-maven-plugin</artifactId>
+        <version>3.5.2</version>
+        <dependencies>
+          <dependency>
+            <groupId>com.google.cloud.tools</groupId>
+            <artifactId>jib-layer-filter-extension-maven</artifactId>
+            <version>0.3.0</version>
+          </dependency>
+        </dependencies>
+        <configuration>
+          <from>
+            <image>eclipse-temurin:25-jre</image>
+          </from>
+          <to>
+            <image>${project.artifactId}:${project.version}</image>
+          </to>
+          <container>
+            <user>1000</user>
+            <entrypoint>java,-jar,/operator/${project.build.finalName}.jar</entrypoint>
+          </container>
+          <!-- The packaged jar, and none of Jib's own layers: they would have the optional dependencies, too. -->
+          <extraDirectories>
+            <paths>
+              <path>
+                <from>${project.build.directory}</from>
+                <includes>${project.build.finalName}.jar</includes>
+                <into>/operator</into>
+              </path>
+            </paths>
+          </extraDirectories>
+          <pluginExtensions>
+            <pluginExtension>
+              <implementation>com.google.cloud.tools.jib.maven.extension.layerfilter.JibLayerFilterExtension</implementation>
+              <configuration implementation="com.google.cloud.tools.jib.maven.extension.layerfilter.Configuration">
+                <filters>
+                  <filter>
+                    <glob>/app/**</glob>
+                  </filter>
+                </filters>
+              </configuration>
+            </pluginExtension>
+          </pluginExtensions>
+        </configuration>
+      </plugin>
       <!-- CustomResourceDefinitions and a Helm chart, from the classes -->
       <plugin>
         <groupId>io.davit</groupId>
