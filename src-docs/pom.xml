@@ -13,6 +13,7 @@
   <description>The guide, the decision records and the test that keeps the house in order.</description>
 
   <properties>
+    <maven.deploy.skip>true</maven.deploy.skip>
     <!-- further repositories of installed packages, where a build is given some -->
     <maven.repo.local.tail></maven.repo.local.tail>
   </properties>

@@ -12,6 +12,10 @@
   <name>Davit bench</name>
   <description>Whole-system load, over HTTP alone, beside raw servers and a bare log in the same run.</description>
 
+  <properties>
+    <maven.deploy.skip>true</maven.deploy.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.davit</groupId>

@@ -8,6 +8,23 @@
   <packaging>pom</packaging>
   <name>Davit BOM</name>
   <description>The versions of Davit's modules and of what they run with, for users and for Davit itself.</description>
+  <licenses>
+    <license>
+      <name>Apache-2.0</name>
+      <url>https://www.apache.org/licenses/LICENSE-2.0</url>
+    </license>
+  </licenses>
+  <!-- Where the sources are published: a release is given -Ddavit.url. -->
+  <url>${davit.url}</url>
+  <scm>
+    <url>${davit.url}</url>
+    <connection>scm:git:${davit.url}</connection>
+  </scm>
+  <developers>
+    <developer>
+      <name>The Davit authors</name>
+    </developer>
+  </developers>
 
   <!--
     What Spring Boot manages (Spring, Netty, Jackson, JUnit, …) is not here: in a project with Spring Boot's parent the versions of an imported BOM win over
@@ -15,6 +32,7 @@
   -->
 
   <properties>
+    <davit.url></davit.url>
     <fabric8.version>7.9.0</fabric8.version>
     <josdk.version>5.3.2</josdk.version>
     <rocksdb.version>11.8.1</rocksdb.version>
@@ -386,4 +404,79 @@
       </dependency>
     </dependencies>
   </dependencyManagement>
+
+  <profiles>
+    <!-- As in the root POM, which imports this one and so cannot be its parent. -->
+    <profile>
+      <id>release</id>
+      <distributionManagement>
+        <repository>
+          <id>release</id>
+          <url>file://${maven.multiModuleProjectDirectory}/target/repository</url>
+        </repository>
+      </distributionManagement>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <version>3.6.2</version>
+            <executions>
+              <execution>
+                <id>has-a-home</id>
+                <goals>
+                  <goal>enforce</goal>
+                </goals>
+                <configuration>
+                  <rules>
+                    <requireProperty>
+                      <property>davit.url</property>
+                      <regex>https://.+</regex>
+                      <regexMessage>A release names where its sources are: -Ddavit.url=https://…</regexMessage>
+                    </requireProperty>
+                  </rules>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <!-- Writes that address into the published POM. -->
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>flatten-maven-plugin</artifactId>
+            <version>1.7.3</version>
+            <inherited>false</inherited>
+            <executions>
+              <execution>
+                <phase>process-resources</phase>
+                <goals>
+                  <goal>flatten</goal>
+                </goals>
+                <configuration>
+                  <flattenMode>resolveCiFriendliesOnly</flattenMode>
+                  <updatePomFile>true</updatePomFile>
+                  <outputDirectory>${project.build.directory}</outputDirectory>
+                  <pomElements>
+                    <url>resolve</url>
+                    <scm>resolve</scm>
+                  </pomElements>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-gpg-plugin</artifactId>
+            <version>3.2.8</version>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>sign</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -12,6 +12,10 @@
   <name>Davit operator bench</name>
   <description>How fast operators and controllers are, each beside something that does the same.</description>
 
+  <properties>
+    <maven.deploy.skip>true</maven.deploy.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.davit</groupId>

@@ -13,6 +13,7 @@
   <description>Eight operators in one Spring Boot application, a package each, with their tests.</description>
 
   <properties>
+    <maven.deploy.skip>true</maven.deploy.skip>
     <!-- The guide prints these files: builders are laid out like the YAML that they stand for. -->
     <spotless.check.skip>true</spotless.check.skip>
     <spotless.apply.skip>true</spotless.apply.skip>

@@ -5,6 +5,7 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.LocalDateTime;
 import java.util.List;
 import java.util.Locale;
 import java.util.jar.Attributes;
@@ -22,6 +23,8 @@ import org.jspecify.annotations.Nullable;
 final class CacheableJars {
 
     private static final List<String> SIGNATURES = List.of(".SF", ".RSA", ".DSA", ".EC");
+
+    private static final LocalDateTime TIME = LocalDateTime.of(2000, 1, 1, 0, 0);
 
     private CacheableJars() {}
 
@@ -44,10 +47,17 @@ final class CacheableJars {
                 return;
             }
             try (OutputStream out = Files.newOutputStream(rewritten);
-                    JarOutputStream copy = new JarOutputStream(out, withoutDigests(jar.getManifest()))) {
+                    JarOutputStream copy = new JarOutputStream(out)) {
+                // written here, since the stream would give it the time of the day, and no two builds would be equal
+                JarEntry manifest = new JarEntry(JarFile.MANIFEST_NAME);
+                manifest.setTimeLocal(TIME);
+                copy.putNextEntry(manifest);
+                withoutDigests(jar.getManifest()).write(copy);
                 for (JarEntry entry : (Iterable<JarEntry>) jar.stream()::iterator) {
                     if (!isSignature(entry) && !entry.getName().equals(JarFile.MANIFEST_NAME)) {
-                        copy.putNextEntry(new JarEntry(entry.getName()));
+                        JarEntry renewed = new JarEntry(entry.getName());
+                        renewed.setTimeLocal(TIME);
+                        copy.putNextEntry(renewed);
                         copy.write(classes.renewed(entry));
                         copy.closeEntry();
                     }

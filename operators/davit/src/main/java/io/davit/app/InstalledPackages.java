@@ -1,6 +1,6 @@
 package io.davit.app;
 
-import java.net.URI;
+import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -14,8 +14,8 @@ final class InstalledPackages {
     /** The command that installs those of this Davit, if they are missing. */
     static Optional<String> installation() {
         Path repository = Path.of(System.getProperty("user.home"), ".m2", "repository");
-        Path jar = Path.of(URI.create(
-                Davit.class.getProtectionDomain().getCodeSource().getLocation().toString()));
+        Path jar = Path.of(System.getProperty("java.class.path").split(File.pathSeparator, 2)[0])
+                .toAbsolutePath();
         return installation(Davit.class.getPackage().getImplementationVersion(), repository, jar);
     }
 

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Parameters;
@@ -44,13 +45,18 @@ final class TrainCommand implements Callable<Integer> {
     private static final int ROUNDS = 200;
     private static final long PATIENCE = 20_000_000_000L;
 
-    @Parameters(paramLabel = "DIR", description = "Gets the native library, for starts with it on java.library.path.")
-    private Path libraries = Path.of("");
+    @Parameters(
+            paramLabel = "DIR",
+            arity = "0..1",
+            description = "Gets the native library, for starts with it on java.library.path.")
+    private @Nullable Path libraries;
 
     @Override
     public Integer call() throws IOException, InterruptedException {
         Logging.verbosity(0);
-        NativeLibrary.unpackInto(libraries);
+        if (libraries != null) {
+            NativeLibrary.unpackInto(libraries);
+        }
         Path directory = Files.createTempDirectory("davit-train");
         Path data = directory.resolve("data");
         Launch.Plan plan = new Launch.Plan(

@@ -1,0 +1,137 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>io.davit</groupId>
+    <artifactId>davit</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+
+  <artifactId>davit-distribution</artifactId>
+  <name>Davit distribution</name>
+  <description>What people install: a jar, a Debian package, container images and Helm charts, in target/dist. Built with -Pdistribution, on Debian.</description>
+
+  <properties>
+    <maven.deploy.skip>true</maven.deploy.skip>
+    <maven.install.skip>true</maven.install.skip>
+    <!-- The images to make. -->
+    <davit.images>davit,davit-admission-webhooks,davit-backup,davit-etcd-snapshot,davit-hpa</davit.images>
+    <!-- Where to push them, such as registry.example.com/davit; empty saves them as files. -->
+    <davit.registry></davit.registry>
+    <!-- false leaves out the AOT caches, the only part that differs between two builds. -->
+    <davit.aot>true</davit.aot>
+  </properties>
+
+  <dependencies>
+    <dependency>
+      <groupId>com.google.cloud.tools</groupId>
+      <artifactId>jib-core</artifactId>
+      <version>0.28.1</version>
+      <exclusions>
+        <!-- Guava and Jib's HTTP client ask for different versions, and nothing needs them at run time. -->
+        <exclusion>
+          <groupId>com.google.j2objc</groupId>
+          <artifactId>j2objc-annotations</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <!-- Only so that it is built first, and with it all that is packed here. -->
+    <dependency>
+      <groupId>io.davit</groupId>
+      <artifactId>davit-application</artifactId>
+      <type>pom</type>
+      <version>${project.version}</version>
+      <scope>provided</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+  </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <configuration>
+          <environmentVariables>
+            <JAVA_HOME>${java.home}</JAVA_HOME>
+            <VERSION>${project.version}</VERSION>
+            <TIMESTAMP>${project.build.outputTimestamp}</TIMESTAMP>
+            <IMAGES>${davit.images}</IMAGES>
+            <AOT>${davit.aot}</AOT>
+          </environmentVariables>
+        </configuration>
+        <executions>
+          <execution>
+            <id>files</id>
+            <phase>package</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>src/main/sh/build</executable>
+            </configuration>
+          </execution>
+          <execution>
+            <id>images</id>
+            <phase>package</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>${java.home}/bin/java</executable>
+              <arguments>
+                <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>-Ddavit.registry=${davit.registry}</argument>
+                <argument>-classpath</argument>
+                <classpath />
+                <argument>io.davit.distribution.Images</argument>
+                <argument>${project.build.directory}</argument>
+                <argument>${project.version}</argument>
+                <argument>${project.build.outputTimestamp}</argument>
+                <argument>${davit.images}</argument>
+              </arguments>
+            </configuration>
+          </execution>
+          <execution>
+            <id>checksums</id>
+            <phase>package</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>sh</executable>
+              <workingDirectory>${project.build.directory}/dist</workingDirectory>
+              <arguments>
+                <argument>-c</argument>
+                <argument>sha256sum davit* &gt;SHA256SUMS</argument>
+              </arguments>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-failsafe-plugin</artifactId>
+        <executions>
+          <execution>
+            <goals>
+              <goal>integration-test</goal>
+              <goal>verify</goal>
+            </goals>
+          </execution>
+        </executions>
+        <configuration>
+          <systemPropertyVariables>
+            <davit.version>${project.version}</davit.version>
+          </systemPropertyVariables>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
+</project>

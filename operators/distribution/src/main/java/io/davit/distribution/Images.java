@@ -1,0 +1,113 @@
+package io.davit.distribution;
+
+import com.google.cloud.tools.jib.api.Containerizer;
+import com.google.cloud.tools.jib.api.ImageReference;
+import com.google.cloud.tools.jib.api.InvalidImageReferenceException;
+import com.google.cloud.tools.jib.api.Jib;
+import com.google.cloud.tools.jib.api.JibContainerBuilder;
+import com.google.cloud.tools.jib.api.RegistryImage;
+import com.google.cloud.tools.jib.api.TarImage;
+import com.google.cloud.tools.jib.api.buildplan.AbsoluteUnixPath;
+import com.google.cloud.tools.jib.api.buildplan.Platform;
+import com.google.cloud.tools.jib.api.buildplan.Port;
+import com.google.cloud.tools.jib.frontend.CredentialRetrieverFactory;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/** Puts the layers that {@code src/main/sh/build} has made together, and saves the images as files or pushes them. */
+public final class Images {
+
+    private static final String HOME = "/usr/lib/davit";
+    private static final String DATA = "/var/lib/davit";
+
+    private final Path target;
+    private final Path layers;
+    private final String version;
+    private final Instant time;
+
+    private Images(Path target, String version, Instant time) {
+        this.target = target;
+        this.layers = target.resolve("layers");
+        this.version = version;
+        this.time = time;
+    }
+
+    /**
+     * Takes the build directory, the version, the time of all files, and the images' names with commas between them. The property {@code davit.registry}
+     * says where to push them.
+     */
+    public static void main(String... arguments) throws Exception {
+        Images images = new Images(Path.of(arguments[0]), arguments[1], Instant.parse(arguments[2]));
+        images.write("davit-base", images.base());
+        for (String name : arguments[3].split(",")) {
+            images.write(name, name.equals("davit") ? images.controlPlane() : images.operator(name));
+        }
+    }
+
+    /** Java and nothing else: users' operators can start from it. */
+    private JibContainerBuilder base() throws IOException {
+        String architecture = System.getProperty("os.arch").replace("aarch64", "arm64");
+        return Jib.fromScratch()
+                .setPlatforms(Set.of(new Platform(architecture, "linux")))
+                .setCreationTime(time)
+                .addFileEntriesLayer(Layer.of(layers.resolve("base"), time))
+                .addFileEntriesLayer(Layer.of(layers.resolve("runtime"), time))
+                .addEnvironmentVariable("PATH", HOME + "/runtime/bin:/usr/bin:/bin")
+                .addEnvironmentVariable("LANG", "C.UTF-8")
+                .setUser(Layer.USER)
+                .addLabel("org.opencontainers.image.version", version)
+                .addLabel("org.opencontainers.image.licenses", "Apache-2.0");
+    }
+
+    private JibContainerBuilder controlPlane() throws IOException {
+        Files.createDirectories(layers.resolve("shell" + DATA));
+        return with("davit", base().addFileEntriesLayer(Layer.of(layers.resolve("shell"), time)))
+                .setEntrypoint("davit")
+                .setProgramArguments("up", "--bind-address", "0.0.0.0")
+                .setWorkingDirectory(AbsoluteUnixPath.get(DATA))
+                .addEnvironmentVariable("DAVIT_JAVA_OPTIONS", "-XX:MaxRAMPercentage=60")
+                .addExposedPort(Port.tcp(6443));
+    }
+
+    private JibContainerBuilder operator(String name) throws IOException {
+        List<String> command = new ArrayList<>(List.of("java", "@" + HOME + "/jvm.options"));
+        if (Files.exists(layers.resolve(name + "/cache" + HOME + "/davit.aot"))) {
+            command.add("-XX:AOTCache=" + HOME + "/davit.aot");
+        }
+        command.addAll(List.of("-jar", HOME + "/davit.jar"));
+        return with(name, base()).setEntrypoint(command);
+    }
+
+    private JibContainerBuilder with(String name, JibContainerBuilder image) throws IOException {
+        for (String layer : List.of("libraries", "application", "cache")) {
+            image.addFileEntriesLayer(Layer.of(layers.resolve(name).resolve(layer), time));
+        }
+        return image;
+    }
+
+    private void write(String name, JibContainerBuilder image) throws Exception {
+        Path cache = layers.resolve("compressed");
+        var written = image.addLabel("org.opencontainers.image.title", name)
+                .containerize(destination(name).setApplicationLayersCache(cache).setBaseImageLayersCache(cache));
+        System.out.println(written.getTargetImage() + " " + written.getImageId());
+    }
+
+    private Containerizer destination(String name) throws InvalidImageReferenceException {
+        String registry = System.getProperty("davit.registry", "");
+        if (registry.isEmpty()) {
+            Path file = target.resolve("dist").resolve(name + "-" + version + ".tar");
+            return Containerizer.to(TarImage.at(file).named(name + ":" + version));
+        }
+        ImageReference reference = ImageReference.parse(registry + "/" + name + ":" + version);
+        CredentialRetrieverFactory credentials = CredentialRetrieverFactory.forImage(reference, event -> {});
+        boolean local = Set.of("localhost", "127.0.0.1")
+                .contains(reference.getRegistry().split(":")[0]);
+        return Containerizer.to(RegistryImage.named(reference).addCredentialRetriever(credentials.dockerConfig()))
+                .setAllowInsecureRegistries(local);
+    }
+}

@@ -1,0 +1,64 @@
+# Each application has three layers below $layers/NAME, in the order of how often they change: libraries, application, cache.
+
+# Davit's own jars go into the second layer, and the cache into the third.
+split() {
+  local whole=$1 name=$2 layer
+  for layer in libraries application cache; do
+    mkdir -p "$layers/$name/$layer/$home/lib"
+  done
+  [ ! -f "$whole/davit.aot" ] || mv "$whole/davit.aot" "$layers/$name/cache/$home/"
+  mv "$whole"/lib/davit-* "$layers/$name/application/$home/lib/"
+  mv "$whole"/lib/* "$layers/$name/libraries/$home/lib/"
+  rmdir "$whole/lib" "$layers/$name/cache/$home/lib"
+  mv "$whole"/* "$layers/$name/application/$home/"
+  rmdir "$whole"
+  cp "$checkout/LICENSE" "$checkout/NOTICE" "$layers/$name/application/$home/"
+  stamp "$layers/$name"
+}
+
+# Runs the application once, with these flags and arguments. What it loads goes into the cache.
+train() {
+  local whole=$1 log=$layers/training.log
+  shift
+  stamp "$whole"
+  "$java" -XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-AOTRecordTraining -XX:AOTCacheOutput="$whole/davit.aot" "$@" >"$log" 2>&1 ||
+    { grep -v '\[warning *\]\[aot' "$log" | tail -n 30 >&2; return 1; }
+}
+
+make_davit() {
+  local whole=$layers/whole built=$checkout/operators/davit
+  mkdir -p "$whole"
+  cp -r "$built/target/davit/davit.jar" "$built/target/davit/lib" "$built/src/main/jvm.options" "$whole/"
+  "$java" -cp "$whole/davit.jar" io.davit.app.CacheableJars "$whole/lib"
+  # RocksDB has libraries for a dozen platforms. This one's is unpacked beside it.
+  "$java" -cp "$whole/davit.jar" io.davit.app.NativeLibraries "$whole/lib" "$whole/native"
+  [ "$AOT" = false ] || train "$whole" "@$whole/jvm.options" -Djava.library.path="$whole/native" -jar "$whole/davit.jar" train
+  split "$whole" davit
+  install -D "$sources/sh/davit" "$layers/davit/application/usr/bin/davit"
+}
+
+# The cluster that operators are trained on, so that they ask no other. It ends with this script.
+start_cluster() {
+  [ -z "${cluster:-}" ] || return 0
+  "$java" -XX:TieredStopAtLevel=1 -jar "$checkout/operators/davit/target/davit/davit.jar" up --in-memory --port 0 --nodes 0 --backup-dir none \
+    --controllers namespace-controller --kubeconfig "$layers/kubeconfig" >"$layers/cluster.log" 2>&1 &
+  cluster=$!
+  trap 'kill "$cluster"' EXIT
+  until grep -q '^export KUBECONFIG' "$layers/cluster.log"; do
+    kill -0 "$cluster" || { cat "$layers/cluster.log" >&2; return 1; }
+    sleep 0.2
+  done
+}
+
+make_operator() {
+  local name=$1 built=$checkout/$2/target whole=$layers/whole
+  "$java" -XX:TieredStopAtLevel=1 -Djarmode=tools -jar "$built/$name-$VERSION-application.jar" extract --destination "$whole" --application-filename davit.jar
+  "$java" -cp "$checkout/operators/davit/target/davit/davit.jar" io.davit.app.CacheableJars "$whole/lib"
+  cp "$sources/operator.options" "$whole/jvm.options"
+  if [ "$AOT" != false ]; then
+    start_cluster
+    KUBECONFIG=$layers/kubeconfig train "$whole" "@$whole/jvm.options" -Dspring.context.exit=onRefresh -jar "$whole/davit.jar"
+  fi
+  split "$whole" "$name"
+  cp "$built/bom.json" "$dist/$name-$VERSION.cdx.json"
+}

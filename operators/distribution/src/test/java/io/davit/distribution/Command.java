@@ -1,0 +1,65 @@
+package io.davit.distribution;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.concurrent.TimeUnit;
+
+/** A line for the shell, running. */
+final class Command implements AutoCloseable {
+
+    private static final Duration PATIENCE = Duration.ofMinutes(3);
+
+    private final String line;
+    private final Path output;
+    private final Process process;
+
+    Command(Path directory, String line) throws IOException {
+        this.line = line;
+        this.output = Files.createTempFile(directory, "output", ".log");
+        ProcessBuilder shell = new ProcessBuilder("sh", "-c", "exec " + line)
+                .directory(directory.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile());
+        shell.environment().remove("KUBECONFIG");
+        this.process = shell.start();
+    }
+
+    /** Runs it to its end, which must be a good one, and returns what it has printed. */
+    static String run(Path directory, String line) throws IOException, InterruptedException {
+        try (Command command = new Command(directory, line)) {
+            assertThat(command.process.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS))
+                    .as(line)
+                    .isTrue();
+            assertThat(command.process.exitValue())
+                    .as("%s%n%s", line, command.printed())
+                    .isZero();
+            return command.printed();
+        }
+    }
+
+    /** Waits until it has printed this, and returns all that it has. */
+    String await(String text) throws IOException, InterruptedException {
+        Instant end = Instant.now().plus(PATIENCE);
+        boolean ended = false;
+        while (!printed().contains(text) && !ended && Instant.now().isBefore(end)) {
+            ended = process.waitFor(50, TimeUnit.MILLISECONDS);
+        }
+        assertThat(printed()).as(line).contains(text);
+        return printed();
+    }
+
+    private String printed() throws IOException {
+        return Files.readString(output);
+    }
+
+    @Override
+    public void close() {
+        process.destroy();
+        process.onExit().completeOnTimeout(process, 30, TimeUnit.SECONDS).join().destroyForcibly();
+    }
+}

@@ -1,0 +1,103 @@
+package io.davit.distribution;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Each package runs as its user would run it. */
+class DistributionIT {
+
+    private static final Path DIST = Path.of("target/dist").toAbsolutePath();
+    private static final String VERSION = System.getProperty("davit.version");
+    private static final String JAVA = System.getProperty("java.home") + "/bin/java -XX:TieredStopAtLevel=1";
+    private static final String READY = "export KUBECONFIG=";
+
+    /** The JVM refuses to start where its cache does not fit. */
+    private static final String WITH_CACHE = "-XX:AOTMode=on";
+
+    @TempDir
+    Path temp;
+
+    private static String file(String name) {
+        return "'" + DIST.resolve(name.formatted(VERSION)) + "'";
+    }
+
+    @Test
+    void theJarNeedsOnlyJava() throws Exception {
+        String davit = JAVA + " -jar " + file("davit-%s.jar");
+        try (Command up = new Command(temp, davit + " up --port 0")) {
+            assertThat(up.await(READY)).doesNotContain("WARNING");
+            assertThat(Command.run(temp, davit + " history namespace default")).contains("created");
+        }
+        Command.run(temp, davit + " new web-pages");
+        assertThat(temp.resolve("web-pages/pom.xml")).exists();
+    }
+
+    @Test
+    void theDebianPackageBringsItsJavaAndACacheThatFits() throws Exception {
+        Command.run(temp, "dpkg-deb --extract '" + DIST + "'/davit_*.deb root");
+        String davit = "env DAVIT_HOME=root/usr/lib/davit DAVIT_JAVA_OPTIONS=" + WITH_CACHE + " root/usr/bin/davit";
+
+        try (Command up = new Command(temp, davit + " up --port 0")) {
+            up.await(READY);
+            assertThat(Command.run(temp, davit + " history namespace default")).contains("created");
+        }
+        assertThat(temp.resolve("root/lib/systemd/system/davit.service"))
+                .content()
+                .contains("User=davit");
+    }
+
+    @Test
+    void theImagesRunOnContainerd() throws Exception {
+        assumeTrue(System.getProperty("user.name").equals("root"), "containerd needs root");
+        assumeTrue(Files.isExecutable(Path.of("/usr/bin/containerd")), "containerd is not installed");
+        Files.writeString(temp.resolve("config.toml"), """
+                version = 2
+                root = "%1$s/root"
+                state = "%1$s/state"
+                disabled_plugins = ["io.containerd.grpc.v1.cri"]
+                grpc.address = "%1$s/socket"
+                """.formatted(temp));
+        String ctr = "ctr --address socket --namespace davit-"
+                + ProcessHandle.current().pid();
+        String run = ctr + " run --rm --read-only --net-host --mount type=tmpfs,src=tmpfs,dst=/tmp,options=mode=1777";
+        Path data = Files.createDirectory(temp.resolve("data"));
+        Files.setAttribute(data, "unix:uid", 1000);
+        run += " --mount type=bind,src=" + data + ",dst=/data,options=rbind:rw";
+        try (Command containerd = new Command(temp, "containerd --config config.toml")) {
+            containerd.await("successfully booted");
+            Command.run(temp, ctr + " images import " + file("davit-%s.tar"));
+            Command.run(temp, ctr + " images import " + file("davit-hpa-%s.tar"));
+            try (Command server = new Command(
+                    temp,
+                    run + " --env DAVIT_JAVA_OPTIONS=" + WITH_CACHE + " docker.io/library/davit:" + VERSION
+                            + " server davit up --port 0 --data /data")) {
+                server.await(READY);
+                assertThat(Files.getAttribute(data.resolve("kubeconfig"), "unix:uid"))
+                        .isEqualTo(1000);
+                try (Command operator = new Command(
+                        temp,
+                        run + " --env KUBECONFIG=/data/kubeconfig --env SERVER_PORT=0 --env SERVER_ADDRESS=127.0.0.1"
+                                + " --env JAVA_TOOL_OPTIONS=" + WITH_CACHE + " docker.io/library/davit-hpa:" + VERSION
+                                + " operator")) {
+                    operator.await("Started HpaApplication");
+                }
+            }
+        }
+    }
+
+    @Test
+    void eachFileHasItsChecksumAndTheSbomNamesWhatIsInside() throws IOException, InterruptedException {
+        Command.run(temp, "env -C '" + DIST + "' sha256sum --check SHA256SUMS");
+
+        assertThat(DIST.resolve("davit-%s.cdx.json".formatted(VERSION)))
+                .content()
+                .contains("pkg:maven/org.rocksdb/rocksdbjni")
+                .doesNotContain("junit-jupiter");
+    }
+}
