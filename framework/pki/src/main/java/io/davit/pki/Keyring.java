@@ -32,6 +32,19 @@ public final class Keyring {
     private final List<Runnable> told = new CopyOnWriteArrayList<>();
     private volatile Held held;
 
+    /**
+     * Of certificates that somebody else has issued. Without the authority's key they are never renewed, and no others can be issued.
+     *
+     * @param authority the certificate to trust, for clients and for client certificates
+     * @param serving what the API server shows; its chain is complete without the authority
+     * @param administrator the client certificate of a member of {@code system:masters}
+     */
+    public Keyring(X509Certificate authority, Credential serving, Credential administrator) {
+        Clock clock = Clock.systemUTC();
+        Held given = new Held(authority, null, serving, () -> administrator);
+        this(clock, AccountKeys.inMemory(), frontProxyInMemory(clock), given, () -> given, () -> false);
+    }
+
     private Keyring(
             Clock clock,
             AccountKeys accountKeys,
@@ -77,9 +90,12 @@ public final class Keyring {
     /** A new keyring that is kept nowhere. */
     public static Keyring inMemory(HostNames hosts, Clock clock) {
         KeyringInMemory kept = new KeyringInMemory(hosts, clock);
-        FrontProxy frontProxy =
-                new FrontProxy(() -> Authority.create(FrontProxy.AUTHORITY_NAME, clock.instant()), clock);
-        return new Keyring(clock, AccountKeys.inMemory(), frontProxy, kept.issue(), kept::issue, () -> false);
+        return new Keyring(
+                clock, AccountKeys.inMemory(), frontProxyInMemory(clock), kept.issue(), kept::issue, () -> false);
+    }
+
+    private static FrontProxy frontProxyInMemory(Clock clock) {
+        return new FrontProxy(() -> Authority.create(FrontProxy.AUTHORITY_NAME, clock.instant()), clock);
     }
 
     /** The certificate to trust, for clients and for client certificates. */
@@ -104,12 +120,12 @@ public final class Keyring {
 
     /** A new client certificate, which is kept nowhere. It lasts as long as any, so whoever uses it asks for another one at each renewal. */
     public Credential client(String user, List<String> groups) {
-        return held.issuer.client(Authority.newKeyPair(), user, groups, clock.instant());
+        return held.issuer().client(Authority.newKeyPair(), user, groups, clock.instant());
     }
 
     /** The authority's signature, for certificates that others ask for. */
     public Signer signer() {
-        return new Signer(() -> held.issuer);
+        return new Signer(() -> held.issuer());
     }
 
     /** The keys of service account tokens. */
@@ -147,13 +163,23 @@ public final class Keyring {
     /** Certificates that belong together. */
     static final class Held {
 
-        private final Authority issuer;
+        private final X509Certificate authority;
+        private final @Nullable Authority issuer;
         private final Credential serving;
         private final Credential shown;
         private final Supplier<Credential> issueAdministrator;
         private @Nullable Credential administrator;
 
         Held(Authority issuer, Credential serving, Supplier<Credential> issueAdministrator) {
+            this(issuer.credential().certificate(), issuer, serving, issueAdministrator);
+        }
+
+        private Held(
+                X509Certificate authority,
+                @Nullable Authority issuer,
+                Credential serving,
+                Supplier<Credential> issueAdministrator) {
+            this.authority = authority;
             this.issuer = issuer;
             this.serving = serving;
             this.shown = new Credential(
@@ -164,7 +190,15 @@ public final class Keyring {
         }
 
         X509Certificate authority() {
-            return issuer.credential().certificate();
+            return authority;
+        }
+
+        private Authority issuer() {
+            if (issuer == null) {
+                throw new PkiException(
+                        "no certificate can be issued: this keyring was made without its authority's key");
+            }
+            return issuer;
         }
 
         Credential serving() {
@@ -179,6 +213,9 @@ public final class Keyring {
         }
 
         private synchronized boolean isDue(Clock clock) {
+            if (issuer == null) {
+                return false;
+            }
             return Validity.ofAuthority(authority(), clock).isDue()
                     || Validity.of(serving.certificate(), clock).isDue()
                     || (administrator != null

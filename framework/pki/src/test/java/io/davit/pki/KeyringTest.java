@@ -48,6 +48,18 @@ class KeyringTest {
     }
 
     @Test
+    void oneOfGivenCertificatesShowsThemAndIssuesNone() {
+        Keyring made = Keyring.inMemory(HostNames.of(List.of("localhost")), Clock.systemUTC());
+
+        Keyring given = new Keyring(made.authority(), made.serving(), made.administrator());
+
+        assertThat(given.servingWithAuthority()).isEqualTo(made.servingWithAuthority());
+        assertThat(given.administrator()).isEqualTo(made.administrator());
+        assertThat(given.renew()).isFalse();
+        assertThatThrownBy(() -> given.client("jane", List.of())).hasMessageContaining("without its authority's key");
+    }
+
+    @Test
     void servingCertificateNamesEveryHost() throws Exception {
         X509Certificate certificate = open().serving().certificate();
 
