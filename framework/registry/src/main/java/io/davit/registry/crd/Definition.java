@@ -33,6 +33,9 @@ final class Definition {
 
     private final ObjectNode crd;
 
+    /** Each is read once, also where several versions have the same. */
+    private final Map<ObjectNode, Schema> schemas = new HashMap<>();
+
     Definition(ObjectNode crd) {
         this.crd = crd;
     }
@@ -95,6 +98,8 @@ final class Definition {
         GroupVersionKind kind =
                 new GroupVersionKind(group(), version.name(), names.path("kind").asString(""));
         Schema schema = schema(version);
+        // read now: a lambda that names the version would keep its whole tree, several times the size of its JSON
+        List<PrinterColumn> columns = columns(version);
         ResourceDefinition.Builder definition = ResourceDefinition.builder(kind, plural())
                 .singular(names.path("singular").asString(""))
                 .listKind(names.path("listKind").asString(""))
@@ -105,7 +110,7 @@ final class Definition {
                 .custom(true)
                 .schema(() -> schema)
                 .selectableFields(selectable(version))
-                .table(() -> TablePrinters.custom(columns(version)))
+                .table(() -> TablePrinters.custom(columns))
                 .needsVersion(true)
                 .deprecationWarning(deprecation(version, kind));
         if (hasStatus(version)) {
@@ -119,19 +124,18 @@ final class Definition {
     }
 
     Schema schema(Version version) {
-        return version.json().path("schema").path("openAPIV3Schema") instanceof ObjectNode schema
-                ? Schema.read(schema)
-                : Schema.read(Json.object());
+        JsonNode given = version.json().path("schema").path("openAPIV3Schema");
+        return schemas.computeIfAbsent(given instanceof ObjectNode schema ? schema : Json.object(), Schema::read);
     }
 
     /** All versions together, with the way between them. */
     VersionConverter conversions(WebhookClient client) {
-        Map<String, Schema> schemas = new HashMap<>();
-        versions().forEach(version -> schemas.put(apiVersion(version.name()), schema(version)));
+        Map<String, Schema> byVersion = new HashMap<>();
+        versions().forEach(version -> byVersion.put(apiVersion(version.name()), schema(version)));
         JsonNode conversion = crd.path("spec").path("conversion");
         boolean asks = conversion.path("strategy").asString("").equals("Webhook");
         return new VersionConverter(
-                Map.copyOf(schemas),
+                Map.copyOf(byVersion),
                 apiVersion(storageVersion()),
                 !preservesUnknownFields(),
                 asks ? new WebhookConversion(client, conversion.path("webhook")) : Conversion.SAME_CONTENT);
