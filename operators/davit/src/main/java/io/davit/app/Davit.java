@@ -33,6 +33,7 @@ public final class Davit implements Runnable {
             ExplainCommand.class,
             HpaCommand.class,
             PolicyCommand.class,
+            AuditCommand.class,
             BackupCommand.class,
             EtcdCommand.class,
             MemberCommand.class,
