@@ -10,39 +10,63 @@ import java.util.Collections;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
+/**
+ * Each Java block of the guide and the README is an excerpt of a file that the build compiles and tests. A line {@code // …} leaves out lines, and so
+ * does {@code { … }} at the end of a block.
+ */
 class SamplesInTheGuideTest {
 
-    private static final List<Path> PAGES = List.of(Path.of("guide/write-an-operator.md"), Path.of("guide/embed.md"));
-    private static final Path SAMPLES = Path.of("samples");
+    private static final Path CHECKOUT = Path.of("..");
+    /** Its blocks are edits, which {@code ProjectsIT} makes in a new project before it runs the tests there. */
+    private static final Path FOLLOWED = Path.of("guide/first-test.md");
+
     private static final Pattern BLOCK = Pattern.compile("(?s)```java\n(.*?)```");
     private static final Pattern LEFT_OUT = Pattern.compile("\n *// …\n");
 
-    static Stream<String> blocks() throws IOException {
-        List<String> blocks = new ArrayList<>();
-        for (Path page : PAGES) {
-            BLOCK.matcher(Files.readString(page)).results().forEach(block -> blocks.add(block.group(1)));
-        }
-        return blocks.stream();
-    }
+    private static final List<List<String>> SOURCES = new ArrayList<>();
 
-    @ParameterizedTest
-    @MethodSource("blocks")
-    void areTheSamplesSource(String block) throws IOException {
-        List<List<String>> pieces =
-                LEFT_OUT.splitAsStream(block).map(SamplesInTheGuideTest::lines).toList();
-        List<List<String>> sources = new ArrayList<>();
-        try (Stream<Path> files = Files.walk(SAMPLES)) {
-            for (Path file :
-                    files.filter(each -> each.toString().endsWith(".java")).toList()) {
-                sources.add(lines(Files.readString(file)));
+    @BeforeAll
+    static void read() throws IOException {
+        for (String directory : List.of("src-docs", "operators", "framework")) {
+            try (Stream<Path> files = Files.walk(CHECKOUT.resolve(directory))) {
+                for (Path file : files.filter(SamplesInTheGuideTest::isSource).toList()) {
+                    SOURCES.add(lines(Files.readString(file)));
+                }
             }
         }
-        assertThat(sources)
-                .as("one sample has these lines")
-                .anyMatch(source -> pieces.stream().allMatch(piece -> Collections.indexOfSubList(source, piece) >= 0));
+    }
+
+    private static boolean isSource(Path file) {
+        return file.toString().endsWith(".java") && !file.toString().contains("/target/");
+    }
+
+    static List<Arguments> blocks() throws IOException {
+        List<Arguments> blocks = new ArrayList<>();
+        try (Stream<Path> guide = Files.list(Path.of("guide"))) {
+            for (Path page : Stream.concat(Stream.of(CHECKOUT.resolve("README.md")), guide.sorted()).toList()) {
+                if (page.toString().endsWith(".md") && !page.equals(FOLLOWED)) {
+                    BLOCK.matcher(Files.readString(page)).results().forEach(block -> blocks.add(Arguments.of(page, block.group(1))));
+                }
+            }
+        }
+        return blocks;
+    }
+
+    @ParameterizedTest(name = "{0}, block {index}")
+    @MethodSource("blocks")
+    void areExcerptsOfCodeThatRuns(Path page, String block) {
+        List<List<String>> pieces = LEFT_OUT.splitAsStream(block.replaceFirst("\\{ … }\n$", "{"))
+                .map(SamplesInTheGuideTest::lines)
+                .toList();
+
+        assertThat(SOURCES.stream().anyMatch(source -> pieces.stream().allMatch(piece -> Collections.indexOfSubList(source, piece) >= 0)))
+                .withFailMessage("No sample or test has this block of %s; add one in src-docs/samples:%n%s", page, block)
+                .isTrue();
     }
 
     /** Without their indentation. */

@@ -1,0 +1,13 @@
+package org.example.database;
+
+import io.fabric8.kubernetes.api.model.Namespaced;
+import io.fabric8.kubernetes.client.CustomResource;
+import io.fabric8.kubernetes.model.annotation.Group;
+import io.fabric8.kubernetes.model.annotation.Version;
+
+@Group("example.com")
+@Version("v1")
+public class Database extends CustomResource<Database.Spec, Void> implements Namespaced {
+
+    public record Spec(int gigabytes) {}
+}

@@ -1,0 +1,6 @@
+package org.example.database;
+
+import org.springframework.boot.autoconfigure.SpringBootApplication;
+
+@SpringBootApplication
+class DatabasesApplication {}

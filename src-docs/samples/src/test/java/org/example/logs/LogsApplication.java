@@ -1,0 +1,6 @@
+package org.example.logs;
+
+import org.springframework.boot.autoconfigure.SpringBootApplication;
+
+@SpringBootApplication
+class LogsApplication {}
