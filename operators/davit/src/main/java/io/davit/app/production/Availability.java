@@ -33,7 +33,7 @@ final class Availability {
                 ? new Outcome.Passed("the control plane runs on " + servers + " machines")
                 : Outcome.failed(
                         "the control plane runs on only " + servers + (servers == 1 ? " machine" : " machines"),
-                        cluster.gitVersion().contains("davit") ? "davit member add" : "kubeadm join --control-plane ENDPOINT");
+                        cluster.isDavit() ? "davit member add" : "kubeadm join --control-plane ENDPOINT");
     }
 
     private static Outcome etcdMembers(Cluster cluster) {

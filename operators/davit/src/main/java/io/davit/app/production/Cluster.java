@@ -47,6 +47,7 @@ final class Cluster {
     private final Map<Resource, Optional<List<Item>>> listed = new EnumMap<>(Resource.class);
     private final Map<Resource, Unreadable> refused = new EnumMap<>(Resource.class);
     private final String version;
+    private final boolean davit;
 
     /**
      * @param server answers a GET of a path
@@ -59,6 +60,7 @@ final class Cluster {
         this.now = now;
         Api.Answer answer = get("/version");
         this.version = answer.body().path("gitVersion").asString("");
+        this.davit = answer.body().path("compiler").asString("").startsWith("java");
         if (!answer.ok() || Release.of(version).isEmpty()) {
             throw new ClientException("cannot read the cluster's version: " + answer.message());
         }
@@ -71,6 +73,11 @@ final class Cluster {
 
     String gitVersion() {
         return version;
+    }
+
+    /** Whether Davit's commands manage it, and not kubeadm's. */
+    boolean isDavit() {
+        return davit;
     }
 
     Instant now() {

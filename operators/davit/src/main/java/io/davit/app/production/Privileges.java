@@ -6,10 +6,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/** Finds bindings that grant too much. Named users and groups may be administrators; programs and crowds may not. */
+/** Finds bindings that grant too much. Named users and groups may be administrators; service accounts and groups such as {@code system:authenticated} may not. */
 final class Privileges {
 
-    private static final Set<String> CROWDS =
+    private static final Set<String> EVERYBODY =
             Set.of("system:anonymous", "system:unauthenticated", "system:authenticated", "system:serviceaccounts");
 
     private Privileges() {}
@@ -24,7 +24,7 @@ final class Privileges {
         Stream<Finding> servers = ControlPlane.pods(cluster, "kube-apiserver").stream()
                 .filter(pod -> ControlPlane.flag(pod, "--authorization-mode").orElse("").contains("AlwaysAllow"))
                 .map(pod -> pod.finding("allows every request; set --authorization-mode=Node,RBAC", pod.kubectl("describe")));
-        return Outcome.of(Stream.concat(servers, bindings), "no service account has all rights, and no crowd may write or read Secrets");
+        return Outcome.of(Stream.concat(servers, bindings), "no service account has all rights, and no built-in group of all users may write or read Secrets");
     }
 
     private static String roleOf(Item binding) {
@@ -40,7 +40,7 @@ final class Privileges {
         return binding.each("/subjects").flatMap(subject -> {
             String name = subject.path("name").asString("");
             String account = account(subject, binding);
-            if (account.isEmpty() && CROWDS.contains(name) && sensitive) {
+            if (account.isEmpty() && EVERYBODY.contains(name) && sensitive) {
                 return Stream.of(binding.finding(
                         "lets " + name + " write or read Secrets, by " + role.title(), binding.kubectl("edit")));
             }
