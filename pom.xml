@@ -77,6 +77,7 @@
     <kubernetes-models-with-enums.version>15.0.0</kubernetes-models-with-enums.version>
     <!-- Tests are over before the optimizing compiler pays, but for those that make many keys. -->
     <tests.jit>-XX:TieredStopAtLevel=1</tests.jit>
+    <commonmark.version>0.29.0</commonmark.version>
     <archunit.version>1.4.2</archunit.version>
     <!-- of the release of Vert.x that the Kubernetes client brings -->
     <vertx-codegen.version>4.5.31</vertx-codegen.version>

@@ -19,6 +19,16 @@
 
   <dependencies>
     <dependency>
+      <groupId>org.commonmark</groupId>
+      <artifactId>commonmark</artifactId>
+      <version>${commonmark.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.commonmark</groupId>
+      <artifactId>commonmark-ext-gfm-tables</artifactId>
+      <version>${commonmark.version}</version>
+    </dependency>
+    <dependency>
       <groupId>com.tngtech.archunit</groupId>
       <artifactId>archunit-junit5</artifactId>
       <scope>test</scope>
@@ -26,7 +36,6 @@
     <dependency>
       <groupId>io.davit</groupId>
       <artifactId>davit-model</artifactId>
-      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.davit</groupId>
@@ -137,6 +146,27 @@
 
   <build>
     <plugins>
+      <!-- The guide as HTML, in target/site. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>site</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>java</goal>
+            </goals>
+            <configuration>
+              <mainClass>io.davit.docs.site.Site</mainClass>
+              <arguments>
+                <argument>${project.basedir}/guide</argument>
+                <argument>${project.build.directory}/site</argument>
+              </arguments>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!-- Projects outside the checkout, when all packages are built. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

@@ -11,8 +11,14 @@ import java.util.regex.Pattern;
 final class Guide {
 
     private static final Pattern COMMANDS = Pattern.compile("(?s)```sh\n(.*?)```");
+    private static final Pattern JAVA = Pattern.compile("(?s)```java\n(.*?)```");
 
     private Guide() {}
+
+    /** Its Java blocks, in order. */
+    static List<String> code(Path page) throws IOException {
+        return JAVA.matcher(Files.readString(page)).results().map(block -> block.group(1)).toList();
+    }
 
     /** The lines of its shell blocks, in order. */
     static List<String> commands(Path page) throws IOException {

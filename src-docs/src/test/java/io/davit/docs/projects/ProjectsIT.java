@@ -1,6 +1,7 @@
 package io.davit.docs.projects;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,6 +26,8 @@ class ProjectsIT {
     private static final Path DAVIT = CHECKOUT.resolve("operators/davit/target/davit/davit.jar");
 
     private static final String OPERATOR = "src/main/java/com/example/webpages/WebPages.java";
+    private static final String KIND = "src/main/java/com/example/webpages/WebPage.java";
+    private static final String DEPLOYMENT = "return new DeploymentBuilder().withNewSpec()";
     private static final String PLAIN = "page.getSpec().html())";
     private static final String RULED = "page.getSpec().html() + \"<hr>\")";
     private static final String RUN = "./mvnw spring-boot:run";
@@ -69,9 +72,8 @@ class ProjectsIT {
     void theGuideLeadsToARunningOperator() throws Exception {
         List<String> commands = Guide.commands(CHECKOUT.resolve("src-docs/guide/first-operator.md"));
         int run = commands.indexOf(RUN);
-        for (String command : commands.subList(0, run)) {
-            terminal.run(command);
-        }
+        assertThat(commands.getFirst()).as("prepare() stands in for it").endsWith("-DskipTests install");
+        runAll(commands.subList(1, run));
         try (Started application = terminal.start(RUN)) {
             Terminal second = terminal.another();
             second.run(application.awaitLine("export KUBECONFIG="));
@@ -98,6 +100,42 @@ class ProjectsIT {
 
     @Test
     @Order(2)
+    void theGuideLeadsToANewFieldWithTests() throws Exception {
+        List<String> code = Guide.code(CHECKOUT.resolve("src-docs/guide/first-test.md"));
+        assertThat(code).as("each block is used below").hasSize(4);
+
+        edit(KIND, "import jakarta", code.get(0) + "import jakarta");
+        edit(KIND, "public record Spec(@NotBlank String html) {}", code.get(1));
+        Files.writeString(terminal.directory().resolve("src/test/java/com/example/webpages/CopiesTest.java"), code.get(2));
+        edit(OPERATOR, DEPLOYMENT, DEPLOYMENT + code.get(3));
+        terminal.run("./mvnw test");
+    }
+
+    @Test
+    @Order(3)
+    void theGuideLeadsToAnInstalledChart() throws Exception {
+        assumeTrue(terminal.has("helm") && terminal.has("kubectl"), "helm or kubectl is not on the PATH");
+        List<String> commands = Guide.commands(CHECKOUT.resolve("src-docs/guide/first-chart.md"));
+        int up = commands.indexOf("./davit up");
+        int run = commands.indexOf(RUN);
+
+        runAll(commands.subList(0, up));
+        try (Started _ = up("chart")) {
+            runAll(commands.subList(up + 1, run));
+            try (Started _ = terminal.start(RUN)) {
+                runAll(commands.subList(run + 1, commands.size()));
+            }
+        }
+    }
+
+    private static void runAll(List<String> commands) throws IOException, InterruptedException {
+        for (String command : commands) {
+            terminal.run(command);
+        }
+    }
+
+    @Test
+    @Order(4)
     void theOperatorRunsInAnyCluster() throws Exception {
         try (Started _ = up("one");
                 Cluster cluster = new Cluster(terminal)) {
@@ -136,7 +174,7 @@ class ProjectsIT {
 
     /** The next release of Spring Boot after the one that Davit is built with. */
     @Test
-    @Order(3)
+    @Order(5)
     void anotherSpringBootWillDo() throws Exception {
         edit(
                 "pom.xml",
@@ -146,7 +184,7 @@ class ProjectsIT {
     }
 
     @Test
-    @Order(4)
+    @Order(6)
     void springBootIsNotNeeded() throws Exception {
         try (Started _ = up("three")) {
             terminal.run("cp -r '" + CHECKOUT.resolve("src-docs/src/test/projects") + "' ..");

@@ -1,0 +1,44 @@
+package io.davit.docs.reference;
+
+import com.sun.source.tree.ClassTree;
+import com.sun.source.tree.MethodTree;
+import com.sun.source.tree.Tree;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javax.lang.model.element.Modifier;
+
+/** The public annotations, with their elements. */
+final class AnnotationReference {
+
+    private AnnotationReference() {}
+
+    static String markdown(List<Source> sources) {
+        return "[Write an operator](write-an-operator.md) shows them in use.\n\n"
+                + sources.stream()
+                        .flatMap(source -> source.type()
+                                .filter(type -> type.getKind() == Tree.Kind.ANNOTATION_TYPE && type.getModifiers().getFlags().contains(Modifier.PUBLIC))
+                                .map(type -> section(source, type)))
+                        .collect(Collectors.joining());
+    }
+
+    private static String section(Source source, ClassTree type) {
+        String target = Source.annotation(type.getModifiers(), "Target").orElse("declaration")
+                .replaceAll("ElementType\\.|[{}]", "")
+                .replace(", ", " or ")
+                .replace('_', ' ')
+                .toLowerCase(Locale.ROOT);
+        Stream<List<String>> elements = type.getMembers().stream()
+                .filter(MethodTree.class::isInstance)
+                .map(MethodTree.class::cast)
+                .map(element -> List.of(
+                        Markdown.code(element.getName()),
+                        Markdown.code(element.getReturnType()),
+                        element.getDefaultValue() == null ? "required" : Markdown.code(element.getDefaultValue()),
+                        Markdown.ofJavadoc(source.javadoc(element))));
+        return "## @%s\n\nIn `%s`, on a %s.\n\n%s\n\n%s".formatted(
+                type.getSimpleName(), source.packageName(), target, Markdown.ofJavadoc(source.javadoc(type)),
+                Markdown.table(List.of("Element", "Type", "Default", "Meaning"), elements));
+    }
+}

@@ -1,0 +1,57 @@
+package io.davit.docs.reference;
+
+import io.davit.app.Davit;
+import java.lang.reflect.Method;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+
+/** The commands of {@code davit}, as picocli knows them. */
+final class CommandReference {
+
+    private CommandReference() {}
+
+    static String markdown() throws ReflectiveOperationException {
+        Method all = Davit.class.getDeclaredMethod("commandLine", String[].class);
+        all.setAccessible(true);
+        CommandSpec davit = ((CommandLine) all.invoke(null, (Object) new String[0])).getCommandSpec();
+        return "Every command takes `--help`. Unless it says otherwise, the exit code is 0 for success, 1 for a failure and 2 for a wrong command line.\n\n"
+                + sections(davit, "##");
+    }
+
+    private static String sections(CommandSpec parent, String level) {
+        return parent.subcommands().values().stream()
+                .distinct()
+                .map(CommandLine::getCommandSpec)
+                .filter(command -> !command.usageMessage().hidden())
+                .map(command -> section(command, level) + sections(command, level + "#"))
+                .collect(Collectors.joining());
+    }
+
+    private static String section(CommandSpec command, String level) {
+        Stream<List<String>> arguments = Stream.<ArgSpec>concat(
+                        command.positionalParameters().stream(),
+                        command.options().stream().filter(option -> !option.usageHelp() && !option.versionHelp()))
+                .filter(argument -> !argument.hidden())
+                .map(argument -> List.of(
+                        Markdown.code(usage(argument)),
+                        (argument.isOption() && argument.required() && argument.group() == null ? "Required. " : "")
+                                + Markdown.plain(String.join(" ", argument.description()))));
+        String footer = String.join("\n", command.usageMessage().footer()).strip();
+        return "%s %s\n\n%s\n\n%s%s".formatted(
+                level, command.qualifiedName(), Markdown.plain(String.join(" ", command.usageMessage().description())),
+                Markdown.table(List.of("Argument", "Meaning"), arguments), footer.isEmpty() ? "" : "```\n" + footer + "\n```\n\n");
+    }
+
+    private static String usage(ArgSpec argument) {
+        if (argument instanceof OptionSpec option) {
+            return String.join(", ", option.names()) + (option.arity().max() == 0 ? "" : " " + option.paramLabel());
+        }
+        String label = argument.paramLabel() + (argument.isMultiValue() ? "…" : "");
+        return argument.arity().min() == 0 ? "[" + label + "]" : label;
+    }
+}

@@ -1,0 +1,145 @@
+package io.davit.docs.reference;
+
+import com.sun.source.tree.BinaryTree;
+import com.sun.source.tree.ExpressionTree;
+import com.sun.source.tree.IdentifierTree;
+import com.sun.source.tree.LiteralTree;
+import com.sun.source.tree.MemberSelectTree;
+import com.sun.source.tree.MethodInvocationTree;
+import com.sun.source.tree.MethodTree;
+import com.sun.source.tree.VariableTree;
+import io.davit.registry.metrics.AuditMetrics;
+import io.davit.registry.metrics.FlowMetrics;
+import io.davit.registry.metrics.Metrics;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javax.lang.model.element.Modifier;
+
+/**
+ * All metrics under their names in Prometheus. The API server has lists of its own. Meters of Micrometer exist only once they have something to show,
+ * so they are read from the calls that register them.
+ */
+final class MetricReference {
+
+    private static final Map<String, String> TYPES = Map.ofEntries(
+            Map.entry("Counter.builder", "counter"),
+            Map.entry("FunctionCounter.builder", "counter"),
+            Map.entry("Gauge.builder", "gauge"),
+            Map.entry("MultiGauge.builder", "gauge"),
+            Map.entry("GaugeSnapshot.builder", "gauge"),
+            Map.entry("gauges.add", "gauge"),
+            Map.entry("Timer.builder", "timer"),
+            Map.entry("DistributionSummary.builder", "summary"),
+            Map.entry("registry.counter", "counter"),
+            Map.entry("meters.counter", "counter"),
+            Map.entry("registry.timer", "timer"),
+            Map.entry("meters.timer", "timer"),
+            Map.entry("registry.summary", "summary"),
+            Map.entry("meters.summary", "summary"));
+
+    private MetricReference() {}
+
+    static String markdown(List<Source> sources) {
+        Stream<List<String>> server = Stream.of(Metrics.ALL, FlowMetrics.ALL, AuditMetrics.ALL)
+                .flatMap(List::stream)
+                .distinct()
+                .map(metric -> List.of(
+                        Markdown.code(metric.name()),
+                        metric.getClass().getSimpleName().toLowerCase(Locale.ROOT),
+                        Markdown.plain(metric.help())
+                                + (metric.labels().isEmpty() ? "" : " Labels: " + metric.labels().stream().map(Markdown::code).collect(Collectors.joining(", ")))))
+                .sorted(Comparator.comparing(List::getFirst));
+        Map<String, List<String>> others = new TreeMap<>();
+        sources.stream().flatMap(MetricReference::meters).forEach(row -> others.merge(row.getFirst(), row, (one, other) -> one.getLast().isEmpty() ? other : one));
+        List<String> header = List.of("Metric", "Type", "Meaning");
+        return "[Metrics and health](metrics.md) says how to collect them. A metric with labels appears when it first has a value.\n\n"
+                + "## Requests to the API server\n\n" + Markdown.table(header, server)
+                + "## Operators, controllers and stored objects\n\nA timer has the series `_count`, `_sum` and `_max`, and most have `_bucket`.\n\n"
+                + Markdown.table(header, others.values().stream());
+    }
+
+    private static Stream<List<String>> meters(Source source) {
+        return Source.find(source.unit(), MethodTree.class).flatMap(method -> Source.find(method, MethodInvocationTree.class)
+                .filter(call -> TYPES.containsKey(call.getMethodSelect().toString()))
+                // An adapter asks another metric for its name, and declares none.
+                .filter(call -> !(name(method, call) instanceof MethodInvocationTree))
+                .flatMap(call -> bindings(source, method, call).map(names -> row(method, call, names))));
+    }
+
+    /** What names stand for at the call: the file's constants, and where a parameter names the meter, the arguments of each caller. */
+    private static Stream<Map<String, ExpressionTree>> bindings(Source source, MethodTree method, MethodInvocationTree call) {
+        Map<String, ExpressionTree> constants = new HashMap<>();
+        Source.find(source.unit(), VariableTree.class)
+                .filter(field -> field.getModifiers().getFlags().contains(Modifier.STATIC) && field.getInitializer() != null)
+                .forEach(field -> constants.put(field.getName().toString(), field.getInitializer()));
+        List<String> parameters = method.getParameters().stream().map(each -> each.getName().toString()).toList();
+        if (Source.find(name(method, call), IdentifierTree.class).noneMatch(each -> parameters.contains(each.toString()))) {
+            return Stream.of(constants);
+        }
+        return Source.find(source.unit(), MethodInvocationTree.class)
+                .filter(caller -> caller.getMethodSelect().toString().contentEquals(method.getName()) && caller.getArguments().size() == parameters.size())
+                .map(caller -> {
+                    Map<String, ExpressionTree> names = new HashMap<>(constants);
+                    for (int i = 0; i < parameters.size(); i++) {
+                        if (!(caller.getArguments().get(i) instanceof IdentifierTree same && same.getName().contentEquals(parameters.get(i)))) {
+                            names.put(parameters.get(i), caller.getArguments().get(i));
+                        }
+                    }
+                    return names;
+                });
+    }
+
+    private static List<String> row(MethodTree method, MethodInvocationTree call, Map<String, ExpressionTree> names) {
+        String start = call.getMethodSelect().toString();
+        String type = Objects.requireNonNull(TYPES.get(start));
+        String suffix = switch (type) {
+            case "counter" -> "_total";
+            case "timer" -> "_seconds";
+            default -> chained(method, call, "baseUnit").map(unit -> "_" + value(unit, names)).orElse("");
+        };
+        Optional<ExpressionTree> meaning = start.equals("gauges.add")
+                ? Optional.of(call.getArguments().get(1))
+                : chained(method, call, "description").or(() -> chained(method, call, "help"));
+        return List.of(
+                Markdown.code(value(name(method, call), names).replace('.', '_') + suffix),
+                type,
+                meaning.map(text -> Markdown.plain(value(text, names))).orElse(""));
+    }
+
+    private static ExpressionTree name(MethodTree method, MethodInvocationTree call) {
+        return call.getArguments().isEmpty() ? chained(method, call, "name").orElseThrow() : call.getArguments().getFirst();
+    }
+
+    /** The argument of a later call on the builder. */
+    private static Optional<ExpressionTree> chained(MethodTree method, MethodInvocationTree builder, String step) {
+        return Source.find(method, MethodInvocationTree.class)
+                .filter(call -> call.getMethodSelect() instanceof MemberSelectTree select
+                        && select.getIdentifier().contentEquals(step)
+                        && call.getArguments().size() == 1
+                        && Source.find(select, MethodInvocationTree.class).anyMatch(builder::equals))
+                .<ExpressionTree>map(call -> call.getArguments().getFirst())
+                .findFirst();
+    }
+
+    private static String value(ExpressionTree expression, Map<String, ExpressionTree> names) {
+        if (expression instanceof LiteralTree literal) {
+            return String.valueOf(literal.getValue());
+        }
+        if (expression instanceof BinaryTree sum) {
+            return value(sum.getLeftOperand(), names) + value(sum.getRightOperand(), names);
+        }
+        ExpressionTree named = names.get(expression.toString());
+        if (named == null) {
+            throw new IllegalStateException("a meter's name or description must be a literal or a constant of its file, not " + expression);
+        }
+        return value(named, names);
+    }
+}

@@ -1,0 +1,57 @@
+package io.davit.docs.reference;
+
+import com.sun.source.tree.ClassTree;
+import com.sun.source.tree.Tree;
+import com.sun.source.tree.VariableTree;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import javax.lang.model.element.Modifier;
+
+/** The components of all {@code @ConfigurationProperties} records. */
+final class PropertyReference {
+
+    private PropertyReference() {}
+
+    static String markdown(List<Source> sources) {
+        Map<String, String> sections = new TreeMap<>();
+        for (Source source : sources) {
+            source.type().forEach(type -> Source.annotation(type.getModifiers(), "ConfigurationProperties")
+                    .ifPresent(prefix -> sections.put(prefix, "## " + prefix + "\n\n" + Markdown.ofJavadoc(source.javadoc(type)) + "\n\n"
+                            + Markdown.table(List.of(Markdown.code(prefix + "."), "Type", "Default", "Meaning"), rows(source, type, "")))));
+        }
+        return "Set them as any property of Spring Boot: in `application.properties`, as environment variables, or under `configuration` in a chart's values.\n\n"
+                + String.join("", sections.values());
+    }
+
+    private static Stream<List<String>> rows(Source source, ClassTree record, String prefix) {
+        return record.getMembers().stream()
+                .filter(VariableTree.class::isInstance)
+                .map(VariableTree.class::cast)
+                .filter(field -> !field.getModifiers().getFlags().contains(Modifier.STATIC))
+                .flatMap(field -> {
+                    String name = prefix + field.getName().toString().replaceAll("[A-Z]", "-$0").toLowerCase(Locale.ROOT);
+                    String type = field.getType().toString();
+                    Optional<ClassTree> nested = Source.find(source.unit(), ClassTree.class)
+                            .filter(each -> each.getKind() == Tree.Kind.RECORD)
+                            .filter(each -> type.contentEquals(each.getSimpleName()) || type.equals("Map<String, " + each.getSimpleName() + ">"))
+                            .findFirst();
+                    if (nested.isPresent()) {
+                        return rows(source, nested.get(), name + (type.startsWith("Map<") ? ".NAME." : "."));
+                    }
+                    return Stream.of(List.of(
+                            Markdown.code(name),
+                            Markdown.code(type),
+                            Markdown.code(Source.annotation(field.getModifiers(), "DefaultValue").orElse("")),
+                            meaning(source.javadoc(record), field.getName().toString())));
+                });
+    }
+
+    private static String meaning(String javadoc, String component) {
+        String[] around = javadoc.split("@param " + component + "\\s", 2);
+        return around.length == 2 ? Markdown.ofJavadoc(around[1]) : "";
+    }
+}

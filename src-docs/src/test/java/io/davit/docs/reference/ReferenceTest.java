@@ -1,0 +1,57 @@
+package io.davit.docs.reference;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+/** Keeps the reference pages equal to the code. {@code -Ddavit.reference=update} rewrites them. */
+class ReferenceTest {
+
+    private static final String NOTE = "This page is generated from the code; `CONTRIBUTING.md` has the command.";
+
+    private static List<Source> sources = List.of();
+
+    @BeforeAll
+    static void read() throws IOException {
+        sources = Source.allBelow(Path.of(".."));
+    }
+
+    @Test
+    void commands() throws Exception {
+        keep("commands", "Commands", CommandReference.markdown(), "## davit audit", "### davit backup restore", "`--port PORT`");
+    }
+
+    @Test
+    void properties() throws IOException {
+        keep("properties", "Spring properties", PropertyReference.markdown(sources), "| `retry.max-interval` | `Duration` | `5m` | Longest pause. |");
+    }
+
+    @Test
+    void annotations() throws IOException {
+        keep("annotations", "Annotations", AnnotationReference.markdown(sources), "## @Desired", "| `every` | `String` | `\"10m\"` |");
+    }
+
+    @Test
+    void metrics() throws IOException {
+        keep("metrics", "Metrics", MetricReference.markdown(sources),
+                "`apiserver_request_total`", "`workqueue_depth`", "`workqueue_work_duration_seconds`", "`davit_backup_verified_age_seconds`");
+    }
+
+    private static void keep(String name, String title, String body, String... examples) throws IOException {
+        Path page = Path.of("guide", "reference-" + name + ".md");
+        String text = "# " + title + "\n\n" + NOTE + "\n\n" + body.strip() + "\n";
+        assertThat(text).contains(examples);
+        if ("update".equals(System.getProperty("davit.reference"))) {
+            Files.writeString(page, text);
+        }
+        assertThat(page).content(StandardCharsets.UTF_8)
+                .as("%s follows the code; -Ddavit.reference=update rewrites it", page)
+                .isEqualToNormalizingNewlines(text);
+    }
+}

@@ -1,0 +1,86 @@
+package io.davit.docs.site;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.FileVisitResult;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Links in every Markdown file of the checkout. Other sites are not asked, since the build needs no network. */
+class LinksTest {
+
+    private static final Path CHECKOUT = Path.of("..").toAbsolutePath().normalize();
+    private static final Path GUIDE = Path.of("guide");
+
+    @Test
+    void leadToFilesAndHeadingsThatExist() throws IOException {
+        List<Path> files = markdownFiles();
+
+        assertThat(files).contains(CHECKOUT.resolve("README.md"), GUIDE.resolve("index.md").toAbsolutePath());
+        assertThat(files.stream().flatMap(LinksTest::brokenLinks)).isEmpty();
+    }
+
+    @Test
+    void areFoundWhenBroken(@TempDir Path temp) throws IOException {
+        Path page = Files.writeString(temp.resolve("a.md"), """
+                # The `a` page, again
+                [good](#the-a-page-again) [good](a.md) [good](https://example.com) [file](b.md) [heading](a.md#b) [plain](http://example.com)
+                """);
+
+        assertThat(brokenLinks(page)).containsExactly(page + ": b.md", page + ": a.md#b", page + ": http://example.com");
+    }
+
+    @Test
+    void theIndexListsEveryPage() throws IOException {
+        try (Stream<Path> files = Files.list(GUIDE)) {
+            assertThat(Contents.read(GUIDE).pages().stream().map(page -> page.name() + ".md"))
+                    .containsExactlyInAnyOrderElementsOf(files.map(file -> String.valueOf(file.getFileName()))
+                            .filter(name -> name.endsWith(".md"))
+                            .toList());
+        }
+    }
+
+    private static Stream<String> brokenLinks(Path file) {
+        return Page.read(file).links().stream().filter(link -> !works(file, link)).map(link -> file + ": " + link);
+    }
+
+    private static boolean works(Path file, String link) {
+        if (link.contains("://")) {
+            String host = URI.create(link).getHost();
+            return host != null && (link.startsWith("https://") || host.equals("localhost") || host.startsWith("127."));
+        }
+        String[] parts = link.split("#", 2);
+        Path target = parts[0].isEmpty() ? file : file.resolveSibling(parts[0]);
+        return Files.exists(target) && (parts.length == 1 || Page.read(target).hasAnchor(parts[1]));
+    }
+
+    private static List<Path> markdownFiles() throws IOException {
+        List<Path> files = new ArrayList<>();
+        Files.walkFileTree(CHECKOUT, new SimpleFileVisitor<>() {
+            @Override
+            public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) {
+                String name = String.valueOf(directory.getFileName());
+                boolean built = name.startsWith(".") || name.equals("target") || name.equals("node_modules");
+                return built && !directory.equals(CHECKOUT) ? FileVisitResult.SKIP_SUBTREE : FileVisitResult.CONTINUE;
+            }
+
+            @Override
+            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
+                if (file.toString().endsWith(".md")) {
+                    files.add(file);
+                }
+                return FileVisitResult.CONTINUE;
+            }
+        });
+        return files;
+    }
+}

@@ -1,0 +1,87 @@
+package io.davit.docs.site;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class SiteTest {
+
+    private static final Pattern ADDRESS = Pattern.compile("<(?:a|link|script)\\b[^>]*(?:href|src)=\"([^\"#]*)#?([^\"]*)\"");
+
+    @TempDir
+    static Path site;
+
+    @BeforeAll
+    static void build() throws IOException {
+        Site.main("guide", site.toString());
+    }
+
+    @Test
+    void everyLinkHasItsTarget() throws IOException {
+        Map<String, String> files = new HashMap<>();
+        try (Stream<Path> listed = Files.list(site)) {
+            for (Path file : listed.toList()) {
+                files.put(String.valueOf(file.getFileName()), Files.readString(file));
+            }
+        }
+        List<String> broken = new ArrayList<>();
+        files.forEach((name, html) -> ADDRESS.matcher(html).results()
+                .filter(link -> name.endsWith(".html") && !link.group(1).contains(":"))
+                .filter(link -> !files.getOrDefault(link.group(1).isEmpty() ? name : link.group(1), "")
+                        .contains(link.group(2).isEmpty() ? "\n" : "id=\"" + link.group(2) + "\""))
+                .forEach(link -> broken.add(name + ": " + link.group())));
+
+        assertThat(files).containsKeys("index.html", "all.html", "first-operator.html");
+        assertThat(broken).isEmpty();
+    }
+
+    @Test
+    void theOnePageVersionHasThePagesInReadingOrder() {
+        assertThat(site.resolve("all.html")).content().containsSubsequence(
+                "<article id=\"index\">", "<article id=\"run\">", "<article id=\"first-operator\">", "<article id=\"reference-metrics\">");
+    }
+
+    @Test
+    void textStaysTextAndRepeatedHeadingsDiffer() {
+        String html = new Page("a", "# One\n\n<script>x</script>\n\n# One").html("", link -> link);
+
+        assertThat(html).contains("&lt;script&gt;", "id=\"one\"", "id=\"one-1\"").doesNotContain("<script>");
+    }
+
+    @Test
+    void searchesInABrowserWithoutAServer(@TempDir Path temp) throws Exception {
+        assumeTrue(
+                Stream.of(System.getenv("PATH").split(File.pathSeparator)).anyMatch(each -> Files.isExecutable(Path.of(each, "chromium"))),
+                "chromium is not on the PATH");
+        List<String> command = new ArrayList<>(List.of(
+                "chromium", "--headless", "--disable-gpu", "--disable-quic", "--no-first-run", "--disable-background-networking",
+                "--disable-component-update", "--disable-sync", "--user-data-dir=" + temp.resolve("profile"), "--dump-dom"));
+        if ("root".equals(System.getProperty("user.name"))) {
+            command.add("--no-sandbox");
+        }
+        command.add(site.resolve("index.html").toUri() + "?q=Damaged+store");
+        Path page = temp.resolve("page.html");
+        Process browser = new ProcessBuilder(command).redirectOutput(page.toFile()).redirectError(ProcessBuilder.Redirect.DISCARD).start();
+        try {
+            assertThat(browser.waitFor(2, TimeUnit.MINUTES)).isTrue();
+        } finally {
+            browser.destroyForcibly();
+        }
+
+        assertThat(page).content().contains("<ol><li><a href=\"bad-days.html#a-damaged-store\">", "<mark>damaged</mark>");
+    }
+}
