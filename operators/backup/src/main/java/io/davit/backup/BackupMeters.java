@@ -4,9 +4,12 @@ import io.davit.crds.backup.Backup;
 import io.davit.crds.backup.BackupRun;
 import io.davit.operator.runtime.schedule.CronSchedule;
 import io.davit.operator.runtime.watch.Key;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.DistributionSummary;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
+import io.micrometer.core.instrument.Timer;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -72,7 +75,7 @@ final class BackupMeters {
     private Shown register(Key key, Shown shown) {
         Tags tags = tags(key.namespace(), key.name());
         // From the start: Prometheus sees no increase in a counter that begins at 1.
-        RESULTS.forEach(result -> registry.counter(NAME + "runs", tags.and("result", result)));
+        RESULTS.forEach(result -> runs(tags, result));
         gauge(
                 "verified.age",
                 "Time since the newest verified run was started",
@@ -109,15 +112,33 @@ final class BackupMeters {
     void ended(BackupRun run, BackupRun.Status status) {
         Tags tags =
                 tags(run.getMetadata().getNamespace(), run.getSpec().backupRef().getName());
-        registry.counter(NAME + "runs", tags.and("result", result(status))).increment();
+        runs(tags, result(status)).increment();
         if (status.startTime() != null && status.completionTime() != null) {
-            registry.timer(NAME + "run.duration", tags)
+            Timer.builder(NAME + "run.duration")
+                    .description("Time that runs take")
+                    .tags(tags)
+                    .register(registry)
                     .record(Duration.between(status.startTime(), status.completionTime()));
         }
         if (status.bytes() != null && status.storedBytes() != null) {
-            registry.summary(NAME + "run.size.bytes", tags).record(status.bytes());
-            registry.summary(NAME + "run.stored.bytes", tags).record(status.storedBytes());
+            DistributionSummary.builder(NAME + "run.size.bytes")
+                    .description("Size of what a run copied")
+                    .tags(tags)
+                    .register(registry)
+                    .record(status.bytes());
+            DistributionSummary.builder(NAME + "run.stored.bytes")
+                    .description("Bytes that a run added to its location")
+                    .tags(tags)
+                    .register(registry)
+                    .record(status.storedBytes());
         }
+    }
+
+    private Counter runs(Tags tags, String result) {
+        return Counter.builder(NAME + "runs")
+                .description("Runs that have ended, by result")
+                .tags(tags.and("result", result))
+                .register(registry);
     }
 
     private static String result(BackupRun.Status status) {

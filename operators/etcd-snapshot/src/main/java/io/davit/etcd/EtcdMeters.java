@@ -4,9 +4,11 @@ import io.davit.crds.etcd.EtcdSnapshot;
 import io.davit.crds.etcd.EtcdSnapshotSchedule;
 import io.davit.operator.runtime.watch.Key;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
+import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
+import io.micrometer.core.instrument.Timer;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -72,7 +74,7 @@ final class EtcdMeters {
         Shown shown = new Shown();
         Tags tags = tags(key.namespace(), key.name());
         // From the start: Prometheus sees no increase in a counter that begins at 1.
-        RESULTS.forEach(result -> registry.counter(NAME + "snapshots", tags.and("result", result)));
+        RESULTS.forEach(result -> snapshots(tags, result));
         age("verified.age", "Time since the newest verified snapshot was started", tags, shown, each -> each.verified);
         age("due.age", "Time since a snapshot was due last", tags, shown, each -> each.due);
         age(
@@ -102,11 +104,21 @@ final class EtcdMeters {
     void ended(EtcdSnapshot snapshot, EtcdSnapshot.Status status) {
         LocalObjectReference schedule = snapshot.getSpec().scheduleRef();
         Tags tags = tags(snapshot.getMetadata().getNamespace(), schedule == null ? "" : schedule.getName());
-        registry.counter(NAME + "snapshots", tags.and("result", result(status))).increment();
+        snapshots(tags, result(status)).increment();
         if (status.startTime() != null && status.completionTime() != null) {
-            registry.timer(NAME + "snapshot.duration", tags)
+            Timer.builder(NAME + "snapshot.duration")
+                    .description("Time that snapshots take")
+                    .tags(tags)
+                    .register(registry)
                     .record(Duration.between(status.startTime(), status.completionTime()));
         }
+    }
+
+    private Counter snapshots(Tags tags, String result) {
+        return Counter.builder(NAME + "snapshots")
+                .description("Snapshots that have ended, by result")
+                .tags(tags.and("result", result))
+                .register(registry);
     }
 
     private static String result(EtcdSnapshot.Status status) {

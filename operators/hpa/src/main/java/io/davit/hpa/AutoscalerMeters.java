@@ -4,6 +4,7 @@ import io.davit.operator.runtime.metrics.Telemetry;
 import io.davit.operator.runtime.watch.Key;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscalerCondition;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscalerStatus;
+import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
@@ -53,7 +54,11 @@ final class AutoscalerMeters implements AutoCloseable {
                 .set(Objects.requireNonNullElse(status.getDesiredReplicas(), 0));
         String error = error(status);
         Tags result = tags.and("action", error.equals("none") ? action(status) : "none", "error", error);
-        registry.counter(NAME + "reconciliations", result).increment();
+        Counter.builder(NAME + "reconciliations")
+                .description("Reconciles of HorizontalPodAutoscalers, by action and error")
+                .tags(result)
+                .register(registry)
+                .increment();
         Timer.builder(NAME + "reconciliation.duration")
                 .description("Time that it takes to look at a HorizontalPodAutoscaler")
                 .tags(result)

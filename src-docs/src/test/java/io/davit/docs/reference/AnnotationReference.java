@@ -18,13 +18,15 @@ final class AnnotationReference {
         return "[Write an operator](write-an-operator.md) shows them in use.\n\n"
                 + sources.stream()
                         .flatMap(source -> source.type()
-                                .filter(type -> type.getKind() == Tree.Kind.ANNOTATION_TYPE && type.getModifiers().getFlags().contains(Modifier.PUBLIC))
+                                .filter(type -> type.getKind() == Tree.Kind.ANNOTATION_TYPE
+                                        && type.getModifiers().getFlags().contains(Modifier.PUBLIC))
                                 .map(type -> section(source, type)))
                         .collect(Collectors.joining());
     }
 
     private static String section(Source source, ClassTree type) {
-        String target = Source.annotation(type.getModifiers(), "Target").orElse("declaration")
+        String target = Source.annotation(type.getModifiers(), "Target")
+                .orElse("declaration")
                 .replaceAll("ElementType\\.|[{}]", "")
                 .replace(", ", " or ")
                 .replace('_', ' ')
@@ -37,8 +39,12 @@ final class AnnotationReference {
                         Markdown.code(element.getReturnType()),
                         element.getDefaultValue() == null ? "required" : Markdown.code(element.getDefaultValue()),
                         Markdown.ofJavadoc(source.javadoc(element))));
-        return "## @%s\n\nIn `%s`, on a %s.\n\n%s\n\n%s".formatted(
-                type.getSimpleName(), source.packageName(), target, Markdown.ofJavadoc(source.javadoc(type)),
-                Markdown.table(List.of("Element", "Type", "Default", "Meaning"), elements));
+        return "## @%s\n\nIn `%s`, on a %s.\n\n%s\n\n%s"
+                .formatted(
+                        type.getSimpleName(),
+                        source.packageName(),
+                        target,
+                        Markdown.ofJavadoc(source.javadoc(type)),
+                        Markdown.table(List.of("Element", "Type", "Default", "Meaning"), elements));
     }
 }

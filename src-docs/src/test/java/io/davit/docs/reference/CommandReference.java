@@ -42,9 +42,13 @@ final class CommandReference {
                         (argument.isOption() && argument.required() && argument.group() == null ? "Required. " : "")
                                 + Markdown.plain(String.join(" ", argument.description()))));
         String footer = String.join("\n", command.usageMessage().footer()).strip();
-        return "%s %s\n\n%s\n\n%s%s".formatted(
-                level, command.qualifiedName(), Markdown.plain(String.join(" ", command.usageMessage().description())),
-                Markdown.table(List.of("Argument", "Meaning"), arguments), footer.isEmpty() ? "" : "```\n" + footer + "\n```\n\n");
+        return "%s %s\n\n%s\n\n%s%s"
+                .formatted(
+                        level,
+                        command.qualifiedName(),
+                        Markdown.plain(String.join(" ", command.usageMessage().description())),
+                        Markdown.table(List.of("Argument", "Meaning"), arguments),
+                        footer.isEmpty() ? "" : "```\n" + footer + "\n```\n\n");
     }
 
     private static String usage(ArgSpec argument) {

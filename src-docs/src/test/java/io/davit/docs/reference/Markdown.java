@@ -20,7 +20,9 @@ final class Markdown {
     }
 
     private static String row(List<String> cells) {
-        return cells.stream().map(cell -> oneLine(cell).replace("|", "\\|")).collect(Collectors.joining(" | ", "| ", " |\n"));
+        return cells.stream()
+                .map(cell -> oneLine(cell).replace("|", "\\|"))
+                .collect(Collectors.joining(" | ", "| ", " |\n"));
     }
 
     static String code(Object text) {

@@ -32,6 +32,7 @@ final class MetricReference {
     private static final Map<String, String> TYPES = Map.ofEntries(
             Map.entry("Counter.builder", "counter"),
             Map.entry("FunctionCounter.builder", "counter"),
+            Map.entry("CounterSnapshot.builder", "counter"),
             Map.entry("Gauge.builder", "gauge"),
             Map.entry("MultiGauge.builder", "gauge"),
             Map.entry("GaugeSnapshot.builder", "gauge"),
@@ -55,10 +56,18 @@ final class MetricReference {
                         Markdown.code(metric.name()),
                         metric.getClass().getSimpleName().toLowerCase(Locale.ROOT),
                         Markdown.plain(metric.help())
-                                + (metric.labels().isEmpty() ? "" : " Labels: " + metric.labels().stream().map(Markdown::code).collect(Collectors.joining(", ")))))
+                                + (metric.labels().isEmpty()
+                                        ? ""
+                                        : " Labels: "
+                                                + metric.labels().stream()
+                                                        .map(Markdown::code)
+                                                        .collect(Collectors.joining(", ")))))
                 .sorted(Comparator.comparing(List::getFirst));
         Map<String, List<String>> others = new TreeMap<>();
-        sources.stream().flatMap(MetricReference::meters).forEach(row -> others.merge(row.getFirst(), row, (one, other) -> one.getLast().isEmpty() ? other : one));
+        sources.stream()
+                .flatMap(MetricReference::meters)
+                .forEach(row -> others.merge(
+                        row.getFirst(), row, (one, other) -> one.getLast().isEmpty() ? other : one));
         List<String> header = List.of("Metric", "Type", "Meaning");
         return "[Metrics and health](metrics.md) says how to collect them. A metric with labels appears when it first has a value.\n\n"
                 + "## Requests to the API server\n\n" + Markdown.table(header, server)
@@ -67,29 +76,37 @@ final class MetricReference {
     }
 
     private static Stream<List<String>> meters(Source source) {
-        return Source.find(source.unit(), MethodTree.class).flatMap(method -> Source.find(method, MethodInvocationTree.class)
-                .filter(call -> TYPES.containsKey(call.getMethodSelect().toString()))
-                // An adapter asks another metric for its name, and declares none.
-                .filter(call -> !(name(method, call) instanceof MethodInvocationTree))
-                .flatMap(call -> bindings(source, method, call).map(names -> row(method, call, names))));
+        return Source.find(source.unit(), MethodTree.class)
+                .flatMap(method -> Source.find(method, MethodInvocationTree.class)
+                        .filter(call -> TYPES.containsKey(call.getMethodSelect().toString()))
+                        // An adapter asks another metric for its name, and declares none.
+                        .filter(call -> !(name(method, call) instanceof MethodInvocationTree))
+                        .flatMap(call -> bindings(source, method, call).map(names -> row(method, call, names))));
     }
 
     /** What names stand for at the call: the file's constants, and where a parameter names the meter, the arguments of each caller. */
-    private static Stream<Map<String, ExpressionTree>> bindings(Source source, MethodTree method, MethodInvocationTree call) {
+    private static Stream<Map<String, ExpressionTree>> bindings(
+            Source source, MethodTree method, MethodInvocationTree call) {
         Map<String, ExpressionTree> constants = new HashMap<>();
         Source.find(source.unit(), VariableTree.class)
-                .filter(field -> field.getModifiers().getFlags().contains(Modifier.STATIC) && field.getInitializer() != null)
+                .filter(field ->
+                        field.getModifiers().getFlags().contains(Modifier.STATIC) && field.getInitializer() != null)
                 .forEach(field -> constants.put(field.getName().toString(), field.getInitializer()));
-        List<String> parameters = method.getParameters().stream().map(each -> each.getName().toString()).toList();
-        if (Source.find(name(method, call), IdentifierTree.class).noneMatch(each -> parameters.contains(each.toString()))) {
+        List<String> parameters = method.getParameters().stream()
+                .map(each -> each.getName().toString())
+                .toList();
+        if (Source.find(name(method, call), IdentifierTree.class)
+                .noneMatch(each -> parameters.contains(each.toString()))) {
             return Stream.of(constants);
         }
         return Source.find(source.unit(), MethodInvocationTree.class)
-                .filter(caller -> caller.getMethodSelect().toString().contentEquals(method.getName()) && caller.getArguments().size() == parameters.size())
+                .filter(caller -> caller.getMethodSelect().toString().contentEquals(method.getName())
+                        && caller.getArguments().size() == parameters.size())
                 .map(caller -> {
                     Map<String, ExpressionTree> names = new HashMap<>(constants);
                     for (int i = 0; i < parameters.size(); i++) {
-                        if (!(caller.getArguments().get(i) instanceof IdentifierTree same && same.getName().contentEquals(parameters.get(i)))) {
+                        if (!(caller.getArguments().get(i) instanceof IdentifierTree same
+                                && same.getName().contentEquals(parameters.get(i)))) {
                             names.put(parameters.get(i), caller.getArguments().get(i));
                         }
                     }
@@ -103,7 +120,10 @@ final class MetricReference {
         String suffix = switch (type) {
             case "counter" -> "_total";
             case "timer" -> "_seconds";
-            default -> chained(method, call, "baseUnit").map(unit -> "_" + value(unit, names)).orElse("");
+            default ->
+                chained(method, call, "baseUnit")
+                        .map(unit -> "_" + value(unit, names))
+                        .orElse("");
         };
         Optional<ExpressionTree> meaning = start.equals("gauges.add")
                 ? Optional.of(call.getArguments().get(1))
@@ -115,7 +135,9 @@ final class MetricReference {
     }
 
     private static ExpressionTree name(MethodTree method, MethodInvocationTree call) {
-        return call.getArguments().isEmpty() ? chained(method, call, "name").orElseThrow() : call.getArguments().getFirst();
+        return call.getArguments().isEmpty()
+                ? chained(method, call, "name").orElseThrow()
+                : call.getArguments().getFirst();
     }
 
     /** The argument of a later call on the builder. */
@@ -138,7 +160,8 @@ final class MetricReference {
         }
         ExpressionTree named = names.get(expression.toString());
         if (named == null) {
-            throw new IllegalStateException("a meter's name or description must be a literal or a constant of its file, not " + expression);
+            throw new IllegalStateException(
+                    "a meter's name or description must be a literal or a constant of its file, not " + expression);
         }
         return value(named, names);
     }

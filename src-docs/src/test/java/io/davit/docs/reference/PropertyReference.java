@@ -19,9 +19,14 @@ final class PropertyReference {
     static String markdown(List<Source> sources) {
         Map<String, String> sections = new TreeMap<>();
         for (Source source : sources) {
-            source.type().forEach(type -> Source.annotation(type.getModifiers(), "ConfigurationProperties")
-                    .ifPresent(prefix -> sections.put(prefix, "## " + prefix + "\n\n" + Markdown.ofJavadoc(source.javadoc(type)) + "\n\n"
-                            + Markdown.table(List.of(Markdown.code(prefix + "."), "Type", "Default", "Meaning"), rows(source, type, "")))));
+            source.type()
+                    .forEach(type -> Source.annotation(type.getModifiers(), "ConfigurationProperties")
+                            .ifPresent(prefix -> sections.put(
+                                    prefix,
+                                    "## " + prefix + "\n\n" + Markdown.ofJavadoc(source.javadoc(type)) + "\n\n"
+                                            + Markdown.table(
+                                                    List.of(Markdown.code(prefix + "."), "Type", "Default", "Meaning"),
+                                                    rows(source, type, "")))));
         }
         return "Set them as any property of Spring Boot: in `application.properties`, as environment variables, or under `configuration` in a chart's values.\n\n"
                 + String.join("", sections.values());
@@ -33,11 +38,16 @@ final class PropertyReference {
                 .map(VariableTree.class::cast)
                 .filter(field -> !field.getModifiers().getFlags().contains(Modifier.STATIC))
                 .flatMap(field -> {
-                    String name = prefix + field.getName().toString().replaceAll("[A-Z]", "-$0").toLowerCase(Locale.ROOT);
+                    String name = prefix
+                            + field.getName()
+                                    .toString()
+                                    .replaceAll("[A-Z]", "-$0")
+                                    .toLowerCase(Locale.ROOT);
                     String type = field.getType().toString();
                     Optional<ClassTree> nested = Source.find(source.unit(), ClassTree.class)
                             .filter(each -> each.getKind() == Tree.Kind.RECORD)
-                            .filter(each -> type.contentEquals(each.getSimpleName()) || type.equals("Map<String, " + each.getSimpleName() + ">"))
+                            .filter(each -> type.contentEquals(each.getSimpleName())
+                                    || type.equals("Map<String, " + each.getSimpleName() + ">"))
                             .findFirst();
                     if (nested.isPresent()) {
                         return rows(source, nested.get(), name + (type.startsWith("Map<") ? ".NAME." : "."));
@@ -45,7 +55,8 @@ final class PropertyReference {
                     return Stream.of(List.of(
                             Markdown.code(name),
                             Markdown.code(type),
-                            Markdown.code(Source.annotation(field.getModifiers(), "DefaultValue").orElse("")),
+                            Markdown.code(Source.annotation(field.getModifiers(), "DefaultValue")
+                                    .orElse("")),
                             meaning(source.javadoc(record), field.getName().toString())));
                 });
     }

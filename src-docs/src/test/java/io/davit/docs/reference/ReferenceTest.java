@@ -24,23 +24,44 @@ class ReferenceTest {
 
     @Test
     void commands() throws Exception {
-        keep("commands", "Commands", CommandReference.markdown(), "## davit audit", "### davit backup restore", "`--port PORT`");
+        keep(
+                "commands",
+                "Commands",
+                CommandReference.markdown(),
+                "## davit audit",
+                "### davit backup restore",
+                "`--port PORT`");
     }
 
     @Test
     void properties() throws IOException {
-        keep("properties", "Spring properties", PropertyReference.markdown(sources), "| `retry.max-interval` | `Duration` | `5m` | Longest pause. |");
+        keep(
+                "properties",
+                "Spring properties",
+                PropertyReference.markdown(sources),
+                "| `retry.max-interval` | `Duration` | `5m` | Longest pause. |");
     }
 
     @Test
     void annotations() throws IOException {
-        keep("annotations", "Annotations", AnnotationReference.markdown(sources), "## @Desired", "| `every` | `String` | `\"10m\"` |");
+        keep(
+                "annotations",
+                "Annotations",
+                AnnotationReference.markdown(sources),
+                "## @Desired",
+                "| `every` | `String` | `\"10m\"` |");
     }
 
     @Test
     void metrics() throws IOException {
-        keep("metrics", "Metrics", MetricReference.markdown(sources),
-                "`apiserver_request_total`", "`workqueue_depth`", "`workqueue_work_duration_seconds`", "`davit_backup_verified_age_seconds`");
+        keep(
+                "metrics",
+                "Metrics",
+                MetricReference.markdown(sources),
+                "`apiserver_request_total`",
+                "`workqueue_depth`",
+                "`workqueue_work_duration_seconds`",
+                "`davit_backup_verified_age_seconds`");
     }
 
     private static void keep(String name, String title, String body, String... examples) throws IOException {
@@ -50,7 +71,8 @@ class ReferenceTest {
         if ("update".equals(System.getProperty("davit.reference"))) {
             Files.writeString(page, text);
         }
-        assertThat(page).content(StandardCharsets.UTF_8)
+        assertThat(page)
+                .content(StandardCharsets.UTF_8)
                 .as("%s follows the code; -Ddavit.reference=update rewrites it", page)
                 .isEqualToNormalizingNewlines(text);
     }

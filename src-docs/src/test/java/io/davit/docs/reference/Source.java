@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
 /** A source file of the product as a syntax tree, which unlike its class has the Javadoc. */
 record Source(CompilationUnitTree unit, Trees trees) {
 
-    private static final List<String> MARKS = List.of("@ConfigurationProperties", "@interface", "io.micrometer", "Gauges", "io.prometheus");
+    private static final List<String> MARKS =
+            List.of("@ConfigurationProperties", "@interface", "io.micrometer", "Gauges", "io.prometheus");
 
     /** The files that may declare properties, annotations or metrics, by path. */
     static List<Source> allBelow(Path checkout) throws IOException {
@@ -42,7 +43,8 @@ record Source(CompilationUnitTree unit, Trees trees) {
         }
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         try (StandardJavaFileManager manager = compiler.getStandardFileManager(null, null, StandardCharsets.UTF_8)) {
-            JavacTask task = (JavacTask) compiler.getTask(null, manager, null, List.of("-proc:none"), null, manager.getJavaFileObjectsFromPaths(files));
+            JavacTask task = (JavacTask) compiler.getTask(
+                    null, manager, null, List.of("-proc:none"), null, manager.getJavaFileObjectsFromPaths(files));
             List<Source> sources = new ArrayList<>();
             task.parse().forEach(unit -> sources.add(new Source(unit, Trees.instance(task))));
             return sources;
@@ -51,16 +53,22 @@ record Source(CompilationUnitTree unit, Trees trees) {
 
     private static boolean isProduct(Path file) {
         String path = file.toString().replace('\\', '/');
-        return path.endsWith(".java") && path.contains("/src/main/java/io/davit/") && !path.contains("/bench/") && !path.contains("/target/");
+        return path.endsWith(".java")
+                && path.contains("/src/main/java/io/davit/")
+                && !path.contains("/bench/")
+                && !path.contains("/target/");
     }
 
     /** The type that the file is named after; none in a {@code package-info.java}. */
     Stream<ClassTree> type() {
-        return unit.getTypeDecls().stream().filter(ClassTree.class::isInstance).map(ClassTree.class::cast).limit(1);
+        return unit.getTypeDecls().stream()
+                .filter(ClassTree.class::isInstance)
+                .map(ClassTree.class::cast)
+                .limit(1);
     }
 
     String packageName() {
-        return unit.getPackageName().toString();
+        return String.valueOf(unit.getPackageName());
     }
 
     String javadoc(Tree declaration) {

@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.client.http.AsyncBody;
 import io.fabric8.kubernetes.client.http.HttpRequest;
 import io.fabric8.kubernetes.client.http.HttpResponse;
 import io.fabric8.kubernetes.client.http.Interceptor;
+import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -30,14 +31,12 @@ public final class ApiMetrics implements Interceptor {
     }
 
     private void count(HttpRequest request, String code) {
-        meters.counter(
-                        NAME,
-                        "code",
-                        code,
-                        "method",
-                        request.method(),
-                        "host",
-                        request.uri().getAuthority())
+        Counter.builder(NAME)
+                .description("Requests to the API server, by code, method and host")
+                .tag("code", code)
+                .tag("method", request.method())
+                .tag("host", request.uri().getAuthority())
+                .register(meters)
                 .increment();
     }
 }
