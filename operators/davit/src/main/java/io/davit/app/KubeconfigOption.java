@@ -25,9 +25,9 @@ final class KubeconfigOption {
     /** Of the file that was named, else the one that kubectl would use, else that of {@code davit up}. */
     Access access(Map<String, String> environment) {
         if (file != null) {
-            return Access.read(file);
+            return Access.readAsKubectl(file);
         }
         String named = environment.getOrDefault("KUBECONFIG", "");
-        return Access.read(named.isEmpty() ? OF_UP : Path.of(named.split(File.pathSeparator, 2)[0]));
+        return Access.readAsKubectl(named.isEmpty() ? OF_UP : Path.of(named.split(File.pathSeparator, 2)[0]));
     }
 }

@@ -26,7 +26,7 @@ import tools.jackson.databind.node.MissingNode;
 /**
  * How to reach a server and who to be there, as the current context of a kubeconfig says.
  *
- * <p>Certificates and tokens are read, embedded or from files; programs that hand out credentials are not run.
+ * <p>Certificates and tokens are read, embedded or from files; programs that hand out credentials are run only by {@link #readAsKubectl}.
  *
  * @param authorities whom to trust; none for those that the JDK trusts
  * @param insecure whether any certificate is trusted
@@ -52,7 +52,12 @@ public record Access(
 
     /** @throws ClientException when the file is missing or its current context is not whole */
     public static Access read(Path kubeconfig) {
-        return new Reading(kubeconfig, parse(kubeconfig)).access();
+        return new Reading(kubeconfig, parse(kubeconfig)).access(false);
+    }
+
+    /** The same for a command that a user has typed: the kubeconfig's credential plugin is run, once. */
+    public static Access readAsKubectl(Path kubeconfig) {
+        return new Reading(kubeconfig, parse(kubeconfig)).access(true);
     }
 
     /**
@@ -80,7 +85,7 @@ public record Access(
 
     private record Reading(Path file, JsonNode root) {
 
-        Access access() {
+        Access access(boolean runsPlugin) {
             String name = root.path("current-context").asString("");
             if (name.isEmpty()) {
                 throw problem("has no current-context");
@@ -89,6 +94,9 @@ public record Access(
             JsonNode cluster =
                     entry("clusters", "cluster", context.path("cluster").asString(""));
             JsonNode user = entry("users", "user", context.path("user").asString(""));
+            if (runsPlugin && user.hasNonNull("exec")) {
+                user = CredentialPlugin.run(user.path("exec"), cluster, file);
+            }
             requireNoProgram(user);
             return new Access(
                     server(cluster),

@@ -1,0 +1,85 @@
+package io.davit.app.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "the plugins are shell scripts")
+class CredentialPluginTest {
+
+    @TempDir
+    Path directory;
+
+    @Test
+    void getsArgumentsVariablesAndTheCluster() throws IOException {
+        Path kubeconfig = kubeconfig("""
+                echo "$KUBERNETES_EXEC_INFO" > "$0.request"
+                echo '{"kind":"ExecCredential","status":{"token":"'$1-$REGION'"}}'""");
+
+        assertThat(Access.readAsKubectl(kubeconfig).token()).isEqualTo("shop-west");
+        assertThat(directory.resolve("login.request"))
+                .content()
+                .contains("\"interactive\":false", "https://127.0.0.1:1");
+    }
+
+    @Test
+    void isNotRunForTheFilesOfAServer() throws IOException {
+        Path kubeconfig = kubeconfig("touch \"$0.ran\"");
+
+        assertThatThrownBy(() -> Access.read(kubeconfig)).hasMessageContaining("gets its credentials from a program");
+        assertThat(directory.resolve("login.ran")).doesNotExist();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "echo s3cret; exit 3, failed with exit code 3",
+        "echo s3cret, did not answer with JSON",
+        "echo {}, neither a token nor"
+    })
+    void failsWithoutShowingItsAnswer(String script, String message) throws IOException {
+        Path kubeconfig = kubeconfig(script);
+
+        assertThatThrownBy(() -> Access.readAsKubectl(kubeconfig))
+                .isInstanceOf(ClientException.class)
+                .hasMessageContaining(message)
+                .hasMessageNotContaining("s3cret");
+    }
+
+    @Test
+    void aMissingOneIsNamedWithItsHint() throws IOException {
+        Path kubeconfig = kubeconfig("");
+        Files.delete(directory.resolve("login"));
+
+        assertThatThrownBy(() -> Access.readAsKubectl(kubeconfig))
+                .hasMessageContainingAll("\"./login\"", "is it installed? Ask Jane.");
+    }
+
+    private Path kubeconfig(String script) throws IOException {
+        Path login = Files.writeString(directory.resolve("login"), "#!/bin/sh\n" + script + "\n");
+        assertThat(login.toFile().setExecutable(true)).isTrue();
+        return Files.writeString(directory.resolve("kubeconfig"), """
+                clusters: [{name: c, cluster: {server: "https://127.0.0.1:1"}}]
+                contexts: [{name: c, context: {cluster: c, user: u}}]
+                current-context: c
+                users:
+                - name: u
+                  user:
+                    exec:
+                      apiVersion: client.authentication.k8s.io/v1
+                      command: ./login
+                      args: [shop]
+                      env: [{name: REGION, value: west}]
+                      installHint: Ask Jane.
+                      provideClusterInfo: true
+                """);
+    }
+}
