@@ -30,17 +30,30 @@ final class AuditCommand implements Callable<Integer> {
     @Mixin
     private KubeconfigOption kubeconfig = new KubeconfigOption();
 
-    @Option(names = {"-o", "--output"}, paramLabel = "FORMAT", description = "text, json or sarif (default: text).")
+    @Option(
+            names = {"-o", "--output"},
+            paramLabel = "FORMAT",
+            description = "text, json or sarif (default: text).")
     private Output output = Output.TEXT;
 
-    @Option(names = "--skip", paramLabel = "POINT", split = ",", description = "Points to leave out, by the names in the report.")
+    @Option(
+            names = "--skip",
+            paramLabel = "POINT",
+            split = ",",
+            description = "Points to leave out, by the names in the report.")
     private Set<String> skipped = new HashSet<>();
 
-    @Option(names = "--exclude-namespaces", paramLabel = "NAME", split = ",",
-            description = "Namespaces whose applications are not judged, beside kube-system, kube-public and kube-node-lease.")
+    @Option(
+            names = "--exclude-namespaces",
+            paramLabel = "NAME",
+            split = ",",
+            description =
+                    "Namespaces whose applications are not judged, beside kube-system, kube-public and kube-node-lease.")
     private Set<String> excluded = new HashSet<>();
 
-    @Option(names = "--all", description = "Shows all findings in the text report (default: " + SHOWN + " for each point).")
+    @Option(
+            names = "--all",
+            description = "Shows all findings in the text report (default: " + SHOWN + " for each point).")
     private boolean all;
 
     @Spec
@@ -57,8 +70,10 @@ final class AuditCommand implements Callable<Integer> {
         Logging.verbosity(0);
         for (String point : skipped) {
             if (!ProductionAudit.points().contains(point)) {
-                throw new ParameterException(spec.commandLine(),
-                        "--skip: there is no point \"" + point + "\"; there are " + String.join(", ", ProductionAudit.points()));
+                throw new ParameterException(
+                        spec.commandLine(),
+                        "--skip: there is no point \"" + point + "\"; there are "
+                                + String.join(", ", ProductionAudit.points()));
             }
         }
         ProductionAudit audit;
@@ -66,14 +81,16 @@ final class AuditCommand implements Callable<Integer> {
             audit = ProductionAudit.of(api, skipped, excluded, Instant.now());
         }
         PrintWriter out = spec.commandLine().getOut();
-        out.print(switch (output) {
-            case TEXT -> PolicyCommand.printable(audit.lines(all ? Integer.MAX_VALUE : SHOWN));
-            case JSON -> audit.json().toPrettyString() + "\n";
-            case SARIF -> audit.sarif().toPrettyString() + "\n";
-        });
+        out.print(
+                switch (output) {
+                    case TEXT -> PolicyCommand.printable(audit.lines(all ? Integer.MAX_VALUE : SHOWN));
+                    case JSON -> audit.json().toPrettyString() + "\n";
+                    case SARIF -> audit.sarif().toPrettyString() + "\n";
+                });
         out.flush();
         if (!audit.isComplete()) {
-            throw new Problem("the audit is incomplete: points marked as unknown need resources that could not be listed");
+            throw new Problem(
+                    "the audit is incomplete: points marked as unknown need resources that could not be listed");
         }
         return audit.hasFindings() ? ExitCode.SOFTWARE : ExitCode.OK;
     }

@@ -36,7 +36,9 @@ class AuditCommandTest {
     private record Run(int code, String out, String err) {
 
         List<String> withStatus(String status) {
-            return Json.parse(out).path("points").valueStream()
+            return Json.parse(out)
+                    .path("points")
+                    .valueStream()
                     .filter(point -> point.path("status").asString().equals(status))
                     .map(point -> point.path("id").asString())
                     .toList();
@@ -59,11 +61,22 @@ class AuditCommandTest {
 
         assertThat(run.code()).as(run.err()).isEqualTo(1);
         assertThat(run.withStatus("pass")).isEmpty();
-        assertThat(run.withStatus("question")).containsExactly(
-                "tracing", "recovery-plan", "cluster-autoscaling", "external-dns", "service-mesh", "storage-performance",
-                "upgrade-plan", "upgrade-trial", "declarative-management", "version-kubectl");
+        assertThat(run.withStatus("question"))
+                .containsExactly(
+                        "tracing",
+                        "recovery-plan",
+                        "cluster-autoscaling",
+                        "external-dns",
+                        "service-mesh",
+                        "storage-performance",
+                        "upgrade-plan",
+                        "upgrade-trial",
+                        "declarative-management",
+                        "version-kubectl");
         assertThat(run.withStatus("fail")).hasSize(38);
-        assertThat(ProductionAudit.points().stream().filter(id -> !id.startsWith("version-"))).hasSize(42).doesNotHaveDuplicates();
+        assertThat(ProductionAudit.points().stream().filter(id -> !id.startsWith("version-")))
+                .hasSize(42)
+                .doesNotHaveDuplicates();
     }
 
     @Test
@@ -80,29 +93,53 @@ class AuditCommandTest {
             Run run = audit(sound.kubeconfig(), "-o", "json");
 
             assertThat(run.code()).as(run.out()).isZero();
-            assertThat(run.withStatus("question")).containsExactly(
-                    "updates", "recovery-plan", "cni", "storage-fit", "storage-performance", "upgrade-plan", "upgrade-trial",
-                    "rollback", "version-kubectl");
+            assertThat(run.withStatus("question"))
+                    .containsExactly(
+                            "updates",
+                            "recovery-plan",
+                            "cni",
+                            "storage-fit",
+                            "storage-performance",
+                            "upgrade-plan",
+                            "upgrade-trial",
+                            "rollback",
+                            "version-kubectl");
             assertThat(run.withStatus("pass")).hasSize(39);
         }
     }
 
     @Test
     void writesSarif() {
-        JsonNode run = Json.parse(audit(broken.kubeconfig(), "-o", "sarif").out()).at("/runs/0");
+        JsonNode run =
+                Json.parse(audit(broken.kubeconfig(), "-o", "sarif").out()).at("/runs/0");
 
-        assertThat(run.at("/tool/driver/rules").valueStream().map(rule -> rule.path("id").asString()))
+        assertThat(run.at("/tool/driver/rules")
+                        .valueStream()
+                        .map(rule -> rule.path("id").asString()))
                 .containsExactlyElementsOf(ProductionAudit.points());
-        assertThat(run.path("results").valueStream()
-                        .map(result -> String.join(" ", result.path("ruleId").asString(), result.path("kind").asString(),
-                                result.path("level").asString(), result.at("/locations/0/physicalLocation/artifactLocation/uri").asString())))
+        assertThat(run.path("results")
+                        .valueStream()
+                        .map(result -> String.join(
+                                " ",
+                                result.path("ruleId").asString(),
+                                result.path("kind").asString(),
+                                result.path("level").asString(),
+                                result.at("/locations/0/physicalLocation/artifactLocation/uri")
+                                        .asString())))
                 .contains("replicas fail error cluster/shop/statefulsets.apps/db", "recovery-plan review none cluster");
     }
 
     @Test
     void whatTheUserMayNotReadIsUnknown() {
         Path kubeconfig = temp.resolve("jane");
-        Run made = run("kubeconfig", "--user", "jane", "--data", temp.resolve("broken").toString(), "-o", kubeconfig.toString());
+        Run made = run(
+                "kubeconfig",
+                "--user",
+                "jane",
+                "--data",
+                temp.resolve("broken").toString(),
+                "-o",
+                kubeconfig.toString());
         assertThat(made.code()).as(made.err()).isZero();
 
         Run run = audit(kubeconfig, "-o", "json");
@@ -136,8 +173,11 @@ class AuditCommandTest {
 
     @Test
     void theGuideNamesEveryPoint() {
-        assertThat(Path.of("../../src-docs/guide/production.md")).content()
-                .contains(ProductionAudit.points().stream().map(id -> "`" + id + "`").toList());
+        assertThat(Path.of("../../src-docs/guide/production.md"))
+                .content()
+                .contains(ProductionAudit.points().stream()
+                        .map(id -> "`" + id + "`")
+                        .toList());
     }
 
     private static Launch cluster(String name) throws Exception {
@@ -170,13 +210,15 @@ class AuditCommandTest {
     }
 
     private static Run audit(Path kubeconfig, String... options) {
-        return run(Stream.concat(Stream.of("audit", "--kubeconfig", kubeconfig.toString()), Stream.of(options)).toArray(String[]::new));
+        return run(Stream.concat(Stream.of("audit", "--kubeconfig", kubeconfig.toString()), Stream.of(options))
+                .toArray(String[]::new));
     }
 
     private static Run run(String... arguments) {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
-        CommandLine davit = Davit.commandLine(arguments).setOut(new PrintWriter(out, true)).setErr(new PrintWriter(err, true));
+        CommandLine davit =
+                Davit.commandLine(arguments).setOut(new PrintWriter(out, true)).setErr(new PrintWriter(err, true));
         return new Run(davit.execute(arguments), out.toString(), err.toString());
     }
 }

@@ -31,13 +31,17 @@ enum AddOn {
         return Workload.all(cluster)
                 .filter(each -> each.replicas() > 0)
                 .filter(each -> known.contains(each.item().name())
-                        || each.containers().anyMatch(container -> known.contains(Image.of(container).name())))
+                        || each.containers()
+                                .anyMatch(container ->
+                                        known.contains(Image.of(container).name())))
                 .map(Workload::item)
                 .findFirst();
     }
 
     /** Passed if it runs. */
     Outcome or(Cluster cluster, Outcome missing) {
-        return in(cluster).<Outcome>map(found -> new Outcome.Passed("found " + found.title())).orElse(missing);
+        return in(cluster)
+                .<Outcome>map(found -> new Outcome.Passed("found " + found.title()))
+                .orElse(missing);
     }
 }

@@ -27,7 +27,8 @@ final class Availability {
         long servers = nodes >= LEAST ? nodes : Math.max(nodes, ControlPlane.apiServers(cluster));
         if (servers == 0) {
             return new Outcome.Question(
-                    "No node or Lease shows the control plane. Does it run on at least 3 machines?", "kubectl cluster-info");
+                    "No node or Lease shows the control plane. Does it run on at least 3 machines?",
+                    "kubectl cluster-info");
         }
         return servers >= LEAST
                 ? new Outcome.Passed("the control plane runs on " + servers + " machines")
@@ -44,7 +45,8 @@ final class Availability {
                     .count();
         }
         if (members == 0) {
-            return new Outcome.Question("No pod or node shows etcd. Does it have 3, 5 or 7 members?", "etcdctl member list");
+            return new Outcome.Question(
+                    "No pod or node shows etcd. Does it have 3, 5 or 7 members?", "etcdctl member list");
         }
         return members >= LEAST && members % 2 == 1
                 ? new Outcome.Passed(members + " members")
@@ -71,7 +73,9 @@ final class Availability {
                         .filter(node -> !node.labels().containsKey(ZONE))
                         .map(node -> node.finding("has no zone", node.kubectl("label") + " " + ZONE + "=ZONE")),
                 Outcome.failed(
-                        zones.isEmpty() ? "there are no worker nodes" : "all worker nodes are in the zone " + String.join("", zones),
+                        zones.isEmpty()
+                                ? "there are no worker nodes"
+                                : "all worker nodes are in the zone " + String.join("", zones),
                         "kubectl get nodes -L " + ZONE));
     }
 
@@ -79,7 +83,8 @@ final class Availability {
         return Outcome.of(
                 Workload.replicated(cluster)
                         .filter(each -> each.replicas() == 1)
-                        .map(each -> each.item().finding("has 1 replica", each.item().kubectl("scale") + " --replicas=2")),
+                        .map(each ->
+                                each.item().finding("has 1 replica", each.item().kubectl("scale") + " --replicas=2")),
                 "no Deployment or StatefulSet has a single replica");
     }
 
@@ -89,9 +94,10 @@ final class Availability {
                         .filter(each -> each.replicas() > 1
                                 && each.pod().at("/affinity/podAntiAffinity").isEmpty()
                                 && each.pod().path("topologySpreadConstraints").isEmpty())
-                        .map(each -> each.item().finding(
-                                "has neither podAntiAffinity nor topologySpreadConstraints, so all replicas may share a node",
-                                each.item().kubectl("patch") + " -p " + Item.quoted(spread(each)))),
+                        .map(each -> each.item()
+                                .finding(
+                                        "has neither podAntiAffinity nor topologySpreadConstraints, so all replicas may share a node",
+                                        each.item().kubectl("patch") + " -p " + Item.quoted(spread(each)))),
                 "no workload with several replicas lacks anti-affinity or a spread constraint");
     }
 

@@ -18,8 +18,11 @@ final class Backups {
             new Point("etcd-backup", "etcd is backed up regularly", Backups::etcd),
             new Point("data-backup", "Application data is backed up", Backups::data),
             new Point("restore-tested", "A restore has been tested", Backups::restores),
-            Point.question("recovery-plan", "A written recovery plan",
-                    "Is it written down, outside the cluster, who restores what and where the keys are?", "davit backup list"),
+            Point.question(
+                    "recovery-plan",
+                    "A written recovery plan",
+                    "Is it written down, outside the cluster, who restores what and where the keys are?",
+                    "davit backup list"),
             new Point("state-export", "The state of the cluster is exported", Backups::state));
 
     private Backups() {}
@@ -27,13 +30,20 @@ final class Backups {
     private static Outcome etcd(Cluster cluster) {
         Optional<Item> schedule = scheduled(cluster, Resource.ETCD_SCHEDULES)
                 .findFirst()
-                .or(() -> scheduled(cluster, Resource.CRON_JOBS).filter(Backups::savesEtcd).findFirst());
+                .or(() -> scheduled(cluster, Resource.CRON_JOBS)
+                        .filter(Backups::savesEtcd)
+                        .findFirst());
         if (schedule.isPresent()) {
             return new Outcome.Passed("found " + schedule.get().title());
         }
-        return cluster.serves(Resource.ETCD_SCHEDULES) || !ControlPlane.pods(cluster, "etcd").isEmpty()
-                ? Outcome.failed("no EtcdSnapshotSchedule or CronJob takes snapshots of etcd", "kubectl explain etcdsnapshotschedules.spec")
-                : new Outcome.Question("etcd runs outside the cluster. Does its owner take snapshots on a schedule?", "etcdctl snapshot save FILE");
+        return cluster.serves(Resource.ETCD_SCHEDULES)
+                        || !ControlPlane.pods(cluster, "etcd").isEmpty()
+                ? Outcome.failed(
+                        "no EtcdSnapshotSchedule or CronJob takes snapshots of etcd",
+                        "kubectl explain etcdsnapshotschedules.spec")
+                : new Outcome.Question(
+                        "etcd runs outside the cluster. Does its owner take snapshots on a schedule?",
+                        "etcdctl snapshot save FILE");
     }
 
     private static boolean savesEtcd(Item cronJob) {
@@ -44,20 +54,26 @@ final class Backups {
     private static Outcome data(Cluster cluster) {
         return Outcome.of(
                 Workload.replicated(cluster)
-                        .filter(each -> !each.item().at("/spec/volumeClaimTemplates").isEmpty())
+                        .filter(each ->
+                                !each.item().at("/spec/volumeClaimTemplates").isEmpty())
                         .filter(each -> !hasDataBackup(cluster, each))
-                        .map(each -> each.item().finding("no scheduled backup copies its volumes or dumps its data", SOURCES)),
+                        .map(each -> each.item()
+                                .finding("no scheduled backup copies its volumes or dumps its data", SOURCES)),
                 "no StatefulSet with volumes lacks a scheduled backup");
     }
 
     private static boolean hasDataBackup(Cluster cluster, Workload set) {
         String namespace = set.item().namespace();
         Map<String, String> labels = Item.strings(set.template().at("/metadata/labels"));
-        Predicate<JsonNode> claimed = volume -> set.item().each("/spec/volumeClaimTemplates")
-                .anyMatch(claim -> volume.path("claimName").asString("")
-                        .startsWith(claim.at("/metadata/name").asString("") + "-" + set.item().name() + "-"));
+        Predicate<JsonNode> claimed = volume -> set.item()
+                .each("/spec/volumeClaimTemplates")
+                .anyMatch(claim -> volume.path("claimName")
+                        .asString("")
+                        .startsWith(claim.at("/metadata/name").asString("") + "-"
+                                + set.item().name() + "-"));
         return sources(cluster, "command", namespace)
-                        .anyMatch(command -> !command.has("podSelector") || LabelSelector.of(command.path("podSelector")).matches(labels))
+                        .anyMatch(command -> !command.has("podSelector")
+                                || LabelSelector.of(command.path("podSelector")).matches(labels))
                 || sources(cluster, "volume", namespace).anyMatch(claimed)
                 || veleroCopiesVolumes(cluster, namespace);
     }
@@ -67,16 +83,19 @@ final class Backups {
                 cluster.judged(Resource.CLAIMS)
                         .filter(claim -> !veleroCopiesVolumes(cluster, claim.namespace()))
                         .filter(claim -> sources(cluster, "volume", claim.namespace())
-                                .noneMatch(volume -> volume.path("claimName").asString("").equals(claim.name())))
+                                .noneMatch(volume ->
+                                        volume.path("claimName").asString("").equals(claim.name())))
                         .map(claim -> claim.finding("no scheduled backup copies it", SOURCES + ".volume")),
                 "no claim lacks a scheduled backup");
     }
 
     private static Outcome restores(Cluster cluster) {
         Optional<Item> proof = Stream.of(
-                        cluster.all(Resource.RESTORES).filter(restore -> !restore.at("/spec/dryRun").asBoolean(false)
-                                && restore.condition("Ready", "True").isPresent()),
-                        cluster.all(Resource.VELERO_RESTORES).filter(restore -> restore.text("/status/phase").equals("Completed")))
+                        cluster.all(Resource.RESTORES)
+                                .filter(restore -> !restore.at("/spec/dryRun").asBoolean(false)
+                                        && restore.condition("Ready", "True").isPresent()),
+                        cluster.all(Resource.VELERO_RESTORES)
+                                .filter(restore -> restore.text("/status/phase").equals("Completed")))
                 .flatMap(Function.identity())
                 .findFirst();
         return Outcome.of(
@@ -85,7 +104,9 @@ final class Backups {
                         .filter(each -> each.text("/status/lastVerifiedTime").isEmpty())
                         .map(each -> each.finding(
                                 "none of its copies has been verified",
-                                each.resource() == Resource.BACKUPS ? "davit backup now " + each.name() + each.namespaceFlag() : each.kubectl("describe"))),
+                                each.resource() == Resource.BACKUPS
+                                        ? "davit backup now " + each.name() + each.namespaceFlag()
+                                        : each.kubectl("describe"))),
                 proof.<Outcome>map(restore -> new Outcome.Passed(restore.title() + " succeeded"))
                         .orElse(new Outcome.Question(
                                 "No object shows a restore. When did somebody last restore a backup and use the result?",
@@ -94,26 +115,36 @@ final class Backups {
 
     private static Outcome state(Cluster cluster) {
         return scheduled(cluster, Resource.BACKUPS)
-                .filter(backup -> backup.each("/spec/sources").anyMatch(source -> source.path("cluster").asBoolean(false)))
+                .filter(backup -> backup.each("/spec/sources")
+                        .anyMatch(source -> source.path("cluster").asBoolean(false)))
                 .findFirst()
-                .or(() -> scheduled(cluster, Resource.VELERO_SCHEDULES).filter(each -> includes(each, "*")).findFirst())
+                .or(() -> scheduled(cluster, Resource.VELERO_SCHEDULES)
+                        .filter(each -> includes(each, "*"))
+                        .findFirst())
                 .<Outcome>map(found -> new Outcome.Passed("found " + found.title()))
-                .orElseGet(() -> AddOn.GITOPS.or(cluster, Outcome.failed(
-                        "no scheduled backup has all objects of the cluster, and no GitOps controller runs", SOURCES + ".cluster")));
+                .orElseGet(() -> AddOn.GITOPS.or(
+                        cluster,
+                        Outcome.failed(
+                                "no scheduled backup has all objects of the cluster, and no GitOps controller runs",
+                                SOURCES + ".cluster")));
     }
 
     private static Stream<Item> scheduled(Cluster cluster, Resource resource) {
         return cluster.all(resource)
                 .filter(each -> !each.text("/spec/schedule").isEmpty())
-                .filter(each -> !each.at("/spec/suspend").asBoolean(false) && !each.at("/spec/paused").asBoolean(false));
+                .filter(each -> !each.at("/spec/suspend").asBoolean(false)
+                        && !each.at("/spec/paused").asBoolean(false));
     }
 
     /** The sources of one type in scheduled Backups that concern a namespace. */
     private static Stream<JsonNode> sources(Cluster cluster, String type, String namespace) {
-        return scheduled(cluster, Resource.BACKUPS).flatMap(backup -> backup.each("/spec/sources")
-                .filter(source -> source.has(type))
-                .map(source -> source.path(type))
-                .filter(source -> source.path("namespace").asString(backup.namespace()).equals(namespace)));
+        return scheduled(cluster, Resource.BACKUPS)
+                .flatMap(backup -> backup.each("/spec/sources")
+                        .filter(source -> source.has(type))
+                        .map(source -> source.path(type))
+                        .filter(source -> source.path("namespace")
+                                .asString(backup.namespace())
+                                .equals(namespace)));
     }
 
     private static boolean veleroCopiesVolumes(Cluster cluster, String namespace) {

@@ -19,19 +19,29 @@ final class Capacity {
             new Point("quotas", "Quotas per namespace", Capacity::quotas),
             new Point("horizontal-autoscaling", "Horizontal autoscaling", Capacity::autoscalers),
             new Point("priorities", "Priorities and preemption", Capacity::priorities),
-            new Point("cluster-autoscaling", "Cluster autoscaling", cluster -> AddOn.NODE_AUTOSCALER.or(cluster, new Outcome.Question(
-                    "No node autoscaler runs in the cluster. Who adds nodes when pods no longer fit?",
-                    "kubectl get pods -A --field-selector=status.phase=Pending"))));
+            new Point(
+                    "cluster-autoscaling",
+                    "Cluster autoscaling",
+                    cluster -> AddOn.NODE_AUTOSCALER.or(
+                            cluster,
+                            new Outcome.Question(
+                                    "No node autoscaler runs in the cluster. Who adds nodes when pods no longer fit?",
+                                    "kubectl get pods -A --field-selector=status.phase=Pending"))));
 
     private Capacity() {}
 
     private static Outcome requestsAndLimits(Cluster cluster) {
-        Map<String, List<Item>> ranges = cluster.all(Resource.LIMIT_RANGES).collect(Collectors.groupingBy(Item::namespace));
+        Map<String, List<Item>> ranges =
+                cluster.all(Resource.LIMIT_RANGES).collect(Collectors.groupingBy(Item::namespace));
         return Outcome.of(
-                Workload.judged(cluster).flatMap(each -> each.ofContainers(
-                        container -> missing(each, container, ranges.getOrDefault(each.item().namespace(), List.of())),
-                        name -> each.item().kubectl("set resources") + " -c " + name
-                                + " --requests=cpu=CPU,memory=MEMORY --limits=memory=MEMORY")),
+                Workload.judged(cluster)
+                        .flatMap(each -> each.ofContainers(
+                                container -> missing(
+                                        each,
+                                        container,
+                                        ranges.getOrDefault(each.item().namespace(), List.of())),
+                                name -> each.item().kubectl("set resources") + " -c " + name
+                                        + " --requests=cpu=CPU,memory=MEMORY --limits=memory=MEMORY")),
                 "no container lacks requests for CPU and memory, or a memory limit");
     }
 
@@ -45,26 +55,32 @@ final class Capacity {
                 || !workload.pod().at("/resources/" + field).isMissingNode();
         List<String> missing = new ArrayList<>();
         for (String resource : List.of("cpu", "memory")) {
-            if (!set.test("requests/" + resource) && !set.test("limits/" + resource)
-                    && defaults.stream().noneMatch(limit -> limit.path("defaultRequest").has(resource))) {
+            if (!set.test("requests/" + resource)
+                    && !set.test("limits/" + resource)
+                    && defaults.stream()
+                            .noneMatch(limit -> limit.path("defaultRequest").has(resource))) {
                 missing.add("has no " + resource + " request");
             }
         }
-        if (!set.test("limits/memory") && defaults.stream().noneMatch(limit -> limit.path("default").has("memory"))) {
+        if (!set.test("limits/memory")
+                && defaults.stream().noneMatch(limit -> limit.path("default").has("memory"))) {
             missing.add("has no memory limit");
         }
         return missing;
     }
 
     private static Outcome quotas(Cluster cluster) {
-        Set<String> unlimited = Workload.judged(cluster).map(each -> each.item().namespace()).collect(Collectors.toCollection(HashSet::new));
+        Set<String> unlimited = Workload.judged(cluster)
+                .map(each -> each.item().namespace())
+                .collect(Collectors.toCollection(HashSet::new));
         cluster.all(Resource.QUOTAS).forEach(quota -> unlimited.remove(quota.namespace()));
         return Outcome.of(
                 cluster.all(Resource.NAMESPACES)
                         .filter(namespace -> unlimited.contains(namespace.name()))
                         .map(namespace -> namespace.finding(
                                 "has workloads and no ResourceQuota",
-                                "kubectl create quota default -n " + namespace.name() + " --hard=requests.cpu=CPU,requests.memory=MEMORY")),
+                                "kubectl create quota default -n " + namespace.name()
+                                        + " --hard=requests.cpu=CPU,requests.memory=MEMORY")),
                 "no namespace with workloads lacks a ResourceQuota");
     }
 
@@ -74,15 +90,21 @@ final class Capacity {
         if (autoscalers.isEmpty()) {
             return any.isEmpty()
                     ? new Outcome.Passed("there is nothing to scale")
-                    : Outcome.failed("no workload has a HorizontalPodAutoscaler",
+                    : Outcome.failed(
+                            "no workload has a HorizontalPodAutoscaler",
                             any.get().item().kubectl("autoscale") + " --min=2 --max=MAX");
         }
         return Outcome.of(
-                autoscalers.stream().flatMap(each -> Stream.of("AbleToScale", "ScalingActive")
-                        .flatMap(type -> each.condition(type, "False").stream())
-                        .filter(condition -> !condition.path("reason").asString("").equals("ScalingDisabled"))
-                        .limit(1)
-                        .map(condition -> each.finding("cannot scale: " + condition.path("message").asString(""), each.kubectl("describe")))),
+                autoscalers.stream()
+                        .flatMap(each -> Stream.of("AbleToScale", "ScalingActive")
+                                .flatMap(type -> each.condition(type, "False").stream())
+                                .filter(condition ->
+                                        !condition.path("reason").asString("").equals("ScalingDisabled"))
+                                .limit(1)
+                                .map(condition -> each.finding(
+                                        "cannot scale: "
+                                                + condition.path("message").asString(""),
+                                        each.kubectl("describe")))),
                 "found " + autoscalers.getFirst().title());
     }
 
@@ -91,16 +113,22 @@ final class Capacity {
         if (workloads.isEmpty()) {
             return new Outcome.Passed("there are no workloads to rank");
         }
-        Set<String> classes = cluster.all(Resource.PRIORITY_CLASSES).map(Item::name).collect(Collectors.toSet());
-        List<Workload> ranked = workloads.stream().filter(each -> !priority(each).isEmpty()).toList();
+        Set<String> classes =
+                cluster.all(Resource.PRIORITY_CLASSES).map(Item::name).collect(Collectors.toSet());
+        List<Workload> ranked =
+                workloads.stream().filter(each -> !priority(each).isEmpty()).toList();
         if (ranked.isEmpty()) {
-            return Outcome.failed("no workload names a PriorityClass, so none comes first when nodes are full",
+            return Outcome.failed(
+                    "no workload names a PriorityClass, so none comes first when nodes are full",
                     "kubectl create priorityclass important --value=1000");
         }
         return Outcome.of(
-                ranked.stream().filter(each -> !classes.contains(priority(each))).map(each -> each.item().finding(
-                        "names the PriorityClass " + priority(each) + ", which does not exist",
-                        "kubectl create priorityclass " + priority(each) + " --value=1000")),
+                ranked.stream()
+                        .filter(each -> !classes.contains(priority(each)))
+                        .map(each -> each.item()
+                                .finding(
+                                        "names the PriorityClass " + priority(each) + ", which does not exist",
+                                        "kubectl create priorityclass " + priority(each) + " --value=1000")),
                 ranked.size() + " of " + workloads.size() + " workloads name a PriorityClass");
     }
 

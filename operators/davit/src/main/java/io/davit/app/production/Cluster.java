@@ -133,7 +133,9 @@ final class Cluster {
             if (!page.ok()) {
                 throw new Unreadable(resource.qualified(), page.message());
             }
-            page.body().path("items").valueStream()
+            page.body()
+                    .path("items")
+                    .valueStream()
                     .map(each -> new Item(resource, each))
                     .filter(Cluster::matters)
                     .forEach(each -> items.add(slim(each)));

@@ -19,7 +19,8 @@ final class ControlPlane {
     static List<Item> pods(Cluster cluster, String component) {
         return cluster.all(Resource.PODS)
                 .filter(pod -> pod.namespace().equals("kube-system"))
-                .filter(pod -> component.equals(pod.labels().get("component")) || component.equals(pod.labels().get("k8s-app")))
+                .filter(pod -> component.equals(pod.labels().get("component"))
+                        || component.equals(pod.labels().get("k8s-app")))
                 .toList();
     }
 

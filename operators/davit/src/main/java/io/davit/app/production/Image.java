@@ -13,7 +13,8 @@ record Image(String name, String tag, boolean pinned) {
 
     static Image of(JsonNode container) {
         String[] reference = container.path("image").asString("").split("@", 2);
-        String[] last = reference[0].substring(reference[0].lastIndexOf('/') + 1).split(":", 2);
+        String[] last =
+                reference[0].substring(reference[0].lastIndexOf('/') + 1).split(":", 2);
         return new Image(last[0], last.length == 2 ? last[1] : "", reference.length == 2);
     }
 

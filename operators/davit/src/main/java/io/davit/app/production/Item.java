@@ -41,7 +41,8 @@ record Item(Resource resource, JsonNode json) {
 
     Optional<JsonNode> condition(String type, String status) {
         return each("/status/conditions")
-                .filter(it -> it.path("type").asString("").equals(type) && it.path("status").asString("").equals(status))
+                .filter(it -> it.path("type").asString("").equals(type)
+                        && it.path("status").asString("").equals(status))
                 .findFirst();
     }
 
@@ -69,7 +70,8 @@ record Item(Resource resource, JsonNode json) {
 
     static Map<String, String> strings(JsonNode map) {
         Map<String, String> strings = new TreeMap<>();
-        map.properties().forEach(each -> strings.put(each.getKey(), each.getValue().asString("")));
+        map.properties()
+                .forEach(each -> strings.put(each.getKey(), each.getValue().asString("")));
         return strings;
     }
 

@@ -14,7 +14,11 @@ final class JsonReport {
         ObjectNode report = Json.object().put("server", server).put("version", version);
         ObjectNode summary = report.putObject("summary");
         for (String status : List.of("pass", "fail", "question", "unknown", "skipped")) {
-            summary.put(status, results.stream().filter(each -> each.outcome().status().equals(status)).count());
+            summary.put(
+                    status,
+                    results.stream()
+                            .filter(each -> each.outcome().status().equals(status))
+                            .count());
         }
         ArrayNode points = report.putArray("points");
         for (Result result : results) {
@@ -34,7 +38,8 @@ final class JsonReport {
     private static void write(Finding finding, ObjectNode json) {
         Item item = finding.object();
         if (item != null) {
-            ObjectNode object = json.putObject("object").put("kind", item.resource().kind());
+            ObjectNode object =
+                    json.putObject("object").put("kind", item.resource().kind());
             if (!item.namespace().isEmpty()) {
                 object.put("namespace", item.namespace());
             }

@@ -10,27 +10,50 @@ final class Monitoring {
     private static final String RULES = "kubectl get prometheusrules -A";
 
     static final List<Point> POINTS = List.of(
-            new Point("monitoring", "Cluster monitoring", cluster -> AddOn.MONITORING.or(cluster, Outcome.failed(
-                    "no Prometheus or other known metrics agent runs in the cluster",
-                    "helm install monitoring prometheus-community/kube-prometheus-stack -n monitoring --create-namespace"))),
-            new Point("alerts", "Alerts on key figures", cluster -> alerts(cluster, "key figures such as errors and latency", "")),
-            new Point("logs", "Collected logs", cluster -> AddOn.LOG_COLLECTOR.or(cluster, Outcome.failed(
-                    "no known log collector runs in the cluster, so logs are lost with their pods",
-                    "helm install fluent-bit fluent/fluent-bit -n logging --create-namespace"))),
-            new Point("control-plane-health", "The health of the control plane is watched",
+            new Point(
+                    "monitoring",
+                    "Cluster monitoring",
+                    cluster -> AddOn.MONITORING.or(
+                            cluster,
+                            Outcome.failed(
+                                    "no Prometheus or other known metrics agent runs in the cluster",
+                                    "helm install monitoring prometheus-community/kube-prometheus-stack -n monitoring --create-namespace"))),
+            new Point(
+                    "alerts",
+                    "Alerts on key figures",
+                    cluster -> alerts(cluster, "key figures such as errors and latency", "")),
+            new Point(
+                    "logs",
+                    "Collected logs",
+                    cluster -> AddOn.LOG_COLLECTOR.or(
+                            cluster,
+                            Outcome.failed(
+                                    "no known log collector runs in the cluster, so logs are lost with their pods",
+                                    "helm install fluent-bit fluent/fluent-bit -n logging --create-namespace"))),
+            new Point(
+                    "control-plane-health",
+                    "The health of the control plane is watched",
                     cluster -> alerts(cluster, "the API server or etcd", "apiserver", "etcd")),
-            new Point("resource-alerts", "Alerts on resource use",
+            new Point(
+                    "resource-alerts",
+                    "Alerts on resource use",
                     cluster -> alerts(cluster, "the use of CPU or memory", "cpu", "memory")),
-            new Point("tracing", "Distributed tracing", cluster -> AddOn.TRACING.or(cluster, new Outcome.Question(
-                    "No tracing backend runs in the cluster. Do applications send traces to one outside?",
-                    "kubectl get pods -A -o yaml | grep OTEL_EXPORTER"))));
+            new Point(
+                    "tracing",
+                    "Distributed tracing",
+                    cluster -> AddOn.TRACING.or(
+                            cluster,
+                            new Outcome.Question(
+                                    "No tracing backend runs in the cluster. Do applications send traces to one outside?",
+                                    "kubectl get pods -A -o yaml | grep OTEL_EXPORTER"))));
 
     private Monitoring() {}
 
     /** Whether an alert's expression has one of the words. Objects show that only where the Prometheus operator keeps the rules. */
     static Outcome alerts(Cluster cluster, String subject, String... words) {
         if (!cluster.serves(Resource.PROMETHEUS_RULES)) {
-            return new Outcome.Question("Is somebody alerted about " + subject + "?", "promtool check rules RULES_FILE");
+            return new Outcome.Question(
+                    "Is somebody alerted about " + subject + "?", "promtool check rules RULES_FILE");
         }
         return cluster.all(Resource.PROMETHEUS_RULES)
                 .filter(each -> each.each("/spec/groups")

@@ -16,15 +16,23 @@ final class Privileges {
 
     static Outcome check(Cluster cluster) {
         Map<String, Item> roles = new HashMap<>();
-        Stream.of(Resource.CLUSTER_ROLES, Resource.ROLES).flatMap(cluster::all).forEach(role -> roles.put(role.title(), role));
+        Stream.of(Resource.CLUSTER_ROLES, Resource.ROLES)
+                .flatMap(cluster::all)
+                .forEach(role -> roles.put(role.title(), role));
         Stream<Finding> bindings = Stream.of(Resource.CLUSTER_ROLE_BINDINGS, Resource.ROLE_BINDINGS)
                 .flatMap(cluster::all)
                 .filter(binding -> !binding.labels().containsKey("kubernetes.io/bootstrapping"))
-                .flatMap(binding -> Stream.ofNullable(roles.get(roleOf(binding))).flatMap(role -> excess(cluster, binding, role)));
+                .flatMap(binding ->
+                        Stream.ofNullable(roles.get(roleOf(binding))).flatMap(role -> excess(cluster, binding, role)));
         Stream<Finding> servers = ControlPlane.pods(cluster, "kube-apiserver").stream()
-                .filter(pod -> ControlPlane.flag(pod, "--authorization-mode").orElse("").contains("AlwaysAllow"))
-                .map(pod -> pod.finding("allows every request; set --authorization-mode=Node,RBAC", pod.kubectl("describe")));
-        return Outcome.of(Stream.concat(servers, bindings), "no service account has all rights, and no built-in group of all users may write or read Secrets");
+                .filter(pod -> ControlPlane.flag(pod, "--authorization-mode")
+                        .orElse("")
+                        .contains("AlwaysAllow"))
+                .map(pod -> pod.finding(
+                        "allows every request; set --authorization-mode=Node,RBAC", pod.kubectl("describe")));
+        return Outcome.of(
+                Stream.concat(servers, bindings),
+                "no service account has all rights, and no built-in group of all users may write or read Secrets");
     }
 
     private static String roleOf(Item binding) {
@@ -33,9 +41,10 @@ final class Privileges {
     }
 
     private static Stream<Finding> excess(Cluster cluster, Item binding, Item role) {
-        boolean everything = role.each("/rules").anyMatch(rule -> Item.has(rule.path("verbs"), "*")
-                && Item.has(rule.path("resources"), "*")
-                && Item.has(rule.path("apiGroups"), "*", ""));
+        boolean everything = role.each("/rules")
+                .anyMatch(rule -> Item.has(rule.path("verbs"), "*")
+                        && Item.has(rule.path("resources"), "*")
+                        && Item.has(rule.path("apiGroups"), "*", ""));
         boolean sensitive = role.each("/rules").anyMatch(Privileges::isSensitive);
         return binding.each("/subjects").flatMap(subject -> {
             String name = subject.path("name").asString("");
@@ -67,8 +76,11 @@ final class Privileges {
     }
 
     private static boolean isSensitive(JsonNode rule) {
-        boolean writes = Item.has(rule.path("verbs"), "*", "create", "update", "patch", "delete", "deletecollection", "impersonate");
-        boolean stored = rule.path("resources").valueStream().anyMatch(each -> !each.asString("").endsWith("reviews"));
+        boolean writes = Item.has(
+                rule.path("verbs"), "*", "create", "update", "patch", "delete", "deletecollection", "impersonate");
+        boolean stored = rule.path("resources")
+                .valueStream()
+                .anyMatch(each -> !each.asString("").endsWith("reviews"));
         boolean secrets = Item.has(rule.path("resources"), "*", "secrets") && Item.has(rule.path("apiGroups"), "*", "");
         return (writes && stored) || secrets;
     }

@@ -34,7 +34,10 @@ public final class ProductionAudit {
 
     /** The names of all points, in order. */
     public static List<String> points() {
-        return CHECKLIST.stream().flatMap(area -> area.points().stream()).map(Point::id).toList();
+        return CHECKLIST.stream()
+                .flatMap(area -> area.points().stream())
+                .map(Point::id)
+                .toList();
     }
 
     /**
@@ -46,10 +49,16 @@ public final class ProductionAudit {
      */
     public static ProductionAudit of(Api api, Set<String> skipped, Set<String> excluded, Instant now) {
         Cluster cluster = new Cluster(api::get, excluded, now);
-        return new ProductionAudit(api.server().toString(), cluster.gitVersion(), CHECKLIST.stream()
-                .flatMap(area -> area.points().stream().map(point -> new Result(
-                        area.name(), point, skipped.contains(point.id()) ? new Outcome.Skipped() : check(point, cluster))))
-                .toList());
+        return new ProductionAudit(
+                api.server().toString(),
+                cluster.gitVersion(),
+                CHECKLIST.stream()
+                        .flatMap(area -> area.points().stream()
+                                .map(point -> new Result(
+                                        area.name(),
+                                        point,
+                                        skipped.contains(point.id()) ? new Outcome.Skipped() : check(point, cluster))))
+                        .toList());
     }
 
     private static Outcome check(Point point, Cluster cluster) {

@@ -9,8 +9,9 @@ import java.util.regex.Pattern;
 record Release(int major, int minor, int patch) implements Comparable<Release> {
 
     private static final Pattern VERSION = Pattern.compile("v?(\\d{1,4})\\.(\\d{1,4})(?:\\.(\\d{1,4}))?");
-    private static final Comparator<Release> ORDER =
-            Comparator.comparingInt(Release::major).thenComparingInt(Release::minor).thenComparingInt(Release::patch);
+    private static final Comparator<Release> ORDER = Comparator.comparingInt(Release::major)
+            .thenComparingInt(Release::minor)
+            .thenComparingInt(Release::patch);
 
     /** Reads {@code v1.33.4-eks-1}, {@code 3.5.21-0} and their like. */
     static Optional<Release> of(String text) {

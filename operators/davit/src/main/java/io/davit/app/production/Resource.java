@@ -32,7 +32,11 @@ enum Resource {
     // Older clusters, and those without the add-on, do not serve the following.
     SERVICE_CIDRS("networking.k8s.io/v1", "servicecidrs", "ServiceCIDR", true),
     POLICIES("admissionregistration.k8s.io/v1", "validatingadmissionpolicies", "ValidatingAdmissionPolicy", true),
-    POLICY_BINDINGS("admissionregistration.k8s.io/v1", "validatingadmissionpolicybindings", "ValidatingAdmissionPolicyBinding", true),
+    POLICY_BINDINGS(
+            "admissionregistration.k8s.io/v1",
+            "validatingadmissionpolicybindings",
+            "ValidatingAdmissionPolicyBinding",
+            true),
     PROMETHEUS_RULES("monitoring.coreos.com/v1", "prometheusrules", "PrometheusRule", true),
     BACKUPS("davit.io/v1", "backups", "Backup", true),
     RESTORES("davit.io/v1", "restores", "Restore", true),

@@ -14,7 +14,8 @@ record Result(String area, Point point, Outcome outcome) {
     String message() {
         return switch (outcome) {
             case Outcome.Passed passed -> passed.evidence();
-            case Outcome.Failed failed -> failed.findings().size() + (failed.findings().size() == 1 ? " finding" : " findings");
+            case Outcome.Failed failed ->
+                failed.findings().size() + (failed.findings().size() == 1 ? " finding" : " findings");
             case Outcome.Question question -> question.question();
             case Outcome.Unknown unknown -> unknown.reason();
             case Outcome.Skipped _ -> "left out by --skip";

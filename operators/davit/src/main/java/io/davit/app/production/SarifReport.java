@@ -20,9 +20,12 @@ final class SarifReport {
     private SarifReport() {}
 
     static ObjectNode of(List<Result> results, boolean complete) {
-        ObjectNode report = Json.object().put("$schema", "https://json.schemastore.org/sarif-2.1.0.json").put("version", "2.1.0");
+        ObjectNode report = Json.object()
+                .put("$schema", "https://json.schemastore.org/sarif-2.1.0.json")
+                .put("version", "2.1.0");
         ObjectNode run = report.putArray("runs").addObject();
-        ArrayNode rules = run.putObject("tool").putObject("driver").put("name", "davit").putArray("rules");
+        ArrayNode rules =
+                run.putObject("tool").putObject("driver").put("name", "davit").putArray("rules");
         run.putArray("invocations").addObject().put("executionSuccessful", complete);
         ArrayNode written = run.putArray("results");
         for (Result result : results) {
@@ -30,9 +33,12 @@ final class SarifReport {
             rule.putObject("shortDescription").put("text", result.point().title());
             rule.putObject("properties").putArray("tags").add(result.area());
             result.findings().forEach(finding -> add(written, result, "fail", finding));
-            result.command().ifPresent(command -> add(
-                    written, result, result.outcome() instanceof Outcome.Question ? "review" : "open",
-                    Finding.ofCluster(result.message(), command)));
+            result.command()
+                    .ifPresent(command -> add(
+                            written,
+                            result,
+                            result.outcome() instanceof Outcome.Question ? "review" : "open",
+                            Finding.ofCluster(result.message(), command)));
         }
         return report;
     }
@@ -46,8 +52,11 @@ final class SarifReport {
         Item item = finding.object();
         ObjectNode location = result.putArray("locations").addObject();
         // Code hosts drop results without a file, so each object stands in for one.
-        location.putObject("physicalLocation").putObject("artifactLocation").put("uri", item == null ? "cluster" : uri(item));
-        location.putArray("logicalLocations").addObject()
+        location.putObject("physicalLocation")
+                .putObject("artifactLocation")
+                .put("uri", item == null ? "cluster" : uri(item));
+        location.putArray("logicalLocations")
+                .addObject()
                 .put("fullyQualifiedName", item == null ? "cluster" : item.title())
                 .put("kind", "resource");
     }

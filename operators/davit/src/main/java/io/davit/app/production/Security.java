@@ -35,16 +35,20 @@ final class Security {
                 Workload.judged(cluster)
                         .filter(each -> policies.getOrDefault(each.item().namespace(), List.of()).stream()
                                 .noneMatch(policy -> each.isSelectedBy(policy, "/spec/podSelector")))
-                        .map(each -> each.item().finding(
-                                "no NetworkPolicy limits who may connect to its pods",
-                                "kubectl get networkpolicies" + each.item().namespaceFlag())),
+                        .map(each -> each.item()
+                                .finding(
+                                        "no NetworkPolicy limits who may connect to its pods",
+                                        "kubectl get networkpolicies"
+                                                + each.item().namespaceFlag())),
                 "no workload lacks a NetworkPolicy for ingress");
     }
 
     private static Outcome securityContexts(Cluster cluster) {
         return Outcome.of(
-                Workload.judged(cluster).flatMap(each -> each.ofContainers(
-                        container -> risks(each.pod(), container.path("securityContext")), _ -> each.item().kubectl("edit"))),
+                Workload.judged(cluster)
+                        .flatMap(each -> each.ofContainers(
+                                container -> risks(each.pod(), container.path("securityContext")),
+                                _ -> each.item().kubectl("edit"))),
                 "no container is privileged, may run as root or shares namespaces with its node");
     }
 
@@ -53,11 +57,15 @@ final class Security {
         if (context.path("privileged").asBoolean(false)) {
             risks.add("is privileged");
         }
-        long user = context.path("runAsUser").asLong(pod.at("/securityContext/runAsUser").asLong(0));
-        if (user == 0 && !context.path("runAsNonRoot").asBoolean(pod.at("/securityContext/runAsNonRoot").asBoolean(false))) {
+        long user = context.path("runAsUser")
+                .asLong(pod.at("/securityContext/runAsUser").asLong(0));
+        if (user == 0
+                && !context.path("runAsNonRoot")
+                        .asBoolean(pod.at("/securityContext/runAsNonRoot").asBoolean(false))) {
             risks.add("may run as root (set runAsNonRoot: true)");
         }
-        if (context.path("allowPrivilegeEscalation").asBoolean(true) && !pod.at("/os/name").asString("").equals("windows")) {
+        if (context.path("allowPrivilegeEscalation").asBoolean(true)
+                && !pod.at("/os/name").asString("").equals("windows")) {
             risks.add("may gain privileges (set allowPrivilegeEscalation: false)");
         }
         Stream.of("hostNetwork", "hostPID", "hostIPC")
@@ -68,13 +76,18 @@ final class Security {
 
     private static Outcome auditLog(Cluster cluster) {
         List<Item> servers = ControlPlane.pods(cluster, "kube-apiserver");
-        Predicate<Item> sends = pod -> ControlPlane.flag(pod, "--audit-webhook-config-file").isPresent();
-        Predicate<Item> writes = pod -> ControlPlane.flag(pod, "--audit-policy-file").isPresent()
-                && (sends.test(pod) || ControlPlane.flag(pod, "--audit-log-path").isPresent());
+        Predicate<Item> sends =
+                pod -> ControlPlane.flag(pod, "--audit-webhook-config-file").isPresent();
+        Predicate<Item> writes =
+                pod -> ControlPlane.flag(pod, "--audit-policy-file").isPresent()
+                        && (sends.test(pod)
+                                || ControlPlane.flag(pod, "--audit-log-path").isPresent());
         return Outcome.of(
-                servers.stream().filter(writes.negate()).map(pod -> pod.finding(
-                        "writes no audit log; set --audit-policy-file, and --audit-log-path or --audit-webhook-config-file",
-                        pod.kubectl("describe"))),
+                servers.stream()
+                        .filter(writes.negate())
+                        .map(pod -> pod.finding(
+                                "writes no audit log; set --audit-policy-file, and --audit-log-path or --audit-webhook-config-file",
+                                pod.kubectl("describe"))),
                 !servers.isEmpty() && servers.stream().allMatch(sends)
                         ? new Outcome.Passed("every API server sends its audit events to a webhook")
                         : new Outcome.Question(
@@ -85,32 +98,45 @@ final class Security {
     private static Outcome updates(Cluster cluster) {
         Stream<Finding> release = cluster.version().isBefore(MAINTAINED)
                 ? Stream.of(Finding.ofCluster(
-                        "Kubernetes " + cluster.version().line() + " no longer gets patches from the Kubernetes project;"
+                        "Kubernetes " + cluster.version().line()
+                                + " no longer gets patches from the Kubernetes project;"
                                 + " upgrade one minor version at a time, to " + MAINTAINED.line() + " or later",
                         "kubeadm upgrade plan"))
                 : Stream.empty();
-        Stream<Finding> images = Workload.judged(cluster).flatMap(each -> each.ofContainers(
-                container -> Image.of(container).floats()
-                        ? List.of("has the image " + container.path("image").asString("") + ", which names no version")
-                        : List.of(),
-                name -> each.item().kubectl("set image") + " " + name + "=IMAGE:VERSION"));
+        Stream<Finding> images = Workload.judged(cluster)
+                .flatMap(each -> each.ofContainers(
+                        container -> Image.of(container).floats()
+                                ? List.of("has the image "
+                                        + container.path("image").asString("") + ", which names no version")
+                                : List.of(),
+                        name -> each.item().kubectl("set image") + " " + name + "=IMAGE:VERSION"));
         return Outcome.of(
                 Stream.concat(release, images),
-                new Outcome.Question("Are the cluster, its nodes and all images updated on a schedule?", "kubectl get nodes -o wide"));
+                new Outcome.Question(
+                        "Are the cluster, its nodes and all images updated on a schedule?",
+                        "kubectl get nodes -o wide"));
     }
 
     private static Outcome admissionControl(Cluster cluster) {
-        Set<String> used = Workload.judged(cluster).map(each -> each.item().namespace()).collect(Collectors.toSet());
+        Set<String> used =
+                Workload.judged(cluster).map(each -> each.item().namespace()).collect(Collectors.toSet());
         Stream<Finding> open = checksPods(cluster)
                 ? Stream.empty()
                 : cluster.all(Resource.NAMESPACES)
                         .filter(namespace -> used.contains(namespace.name()))
-                        .filter(namespace -> namespace.labels().getOrDefault(ENFORCE, "privileged").equals("privileged"))
+                        .filter(namespace -> namespace
+                                .labels()
+                                .getOrDefault(ENFORCE, "privileged")
+                                .equals("privileged"))
                         .map(namespace -> namespace.finding(
                                 "admits any pod: no Pod Security level, admission policy or webhook applies",
                                 namespace.kubectl("label") + " --overwrite " + ENFORCE + "=baseline"));
-        return Outcome.of(open, AddOn.IMAGE_SCANNER.or(cluster, new Outcome.Question(
-                "Are images scanned for vulnerabilities before they run?", "trivy image IMAGE")));
+        return Outcome.of(
+                open,
+                AddOn.IMAGE_SCANNER.or(
+                        cluster,
+                        new Outcome.Question(
+                                "Are images scanned for vulnerabilities before they run?", "trivy image IMAGE")));
     }
 
     private static boolean checksPods(Cluster cluster) {

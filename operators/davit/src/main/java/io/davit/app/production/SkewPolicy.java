@@ -19,13 +19,15 @@ final class SkewPolicy {
             return Optional.of(agent + " is newer than the API server " + oldest);
         }
         return newest.minor() - agent.minor() > allowed
-                ? Optional.of(agent + " is more than " + allowed + " minor versions older than the API server " + newest)
+                ? Optional.of(
+                        agent + " is more than " + allowed + " minor versions older than the API server " + newest)
                 : Optional.empty();
     }
 
     static Optional<String> ofProxyBeside(Release proxy, Release kubelet) {
         return Math.abs(proxy.minor() - kubelet.minor()) > allowedSkew(proxy)
-                ? Optional.of(proxy + " is more than " + allowedSkew(proxy) + " minor versions from its node's kubelet " + kubelet)
+                ? Optional.of(proxy + " is more than " + allowedSkew(proxy) + " minor versions from its node's kubelet "
+                        + kubelet)
                 : Optional.empty();
     }
 
@@ -40,7 +42,9 @@ final class SkewPolicy {
         }
         return switch (newest.minor() - component.minor()) {
             case 0 -> Optional.empty();
-            case 1 -> Optional.of(component + " is a minor version older than the API server " + newest + ", which is meant only for the time of an upgrade");
+            case 1 ->
+                Optional.of(component + " is a minor version older than the API server " + newest
+                        + ", which is meant only for the time of an upgrade");
             default -> Optional.of(component + " is more than 1 minor version older than the API server " + newest);
         };
     }
@@ -58,9 +62,11 @@ final class SkewPolicy {
         return switch (runtime) {
             case "containerd" -> atLeast(runtime, version, leastContainerd(kubelet.minor()), kubelet);
             case "cri-o" -> atLeast(runtime, version, new Release(1, kubelet.minor(), 0), kubelet);
-            default -> kubelet.minor() >= 24
-                    ? Optional.of("Kubernetes " + kubelet.line() + " has no support for Docker Engine; use containerd or CRI-O")
-                    : atLeast(runtime, version, new Release(20, 10, 0), kubelet);
+            default ->
+                kubelet.minor() >= 24
+                        ? Optional.of("Kubernetes " + kubelet.line()
+                                + " has no support for Docker Engine; use containerd or CRI-O")
+                        : atLeast(runtime, version, new Release(20, 10, 0), kubelet);
         };
     }
 
@@ -81,7 +87,8 @@ final class SkewPolicy {
 
     private static Optional<String> atLeast(String name, Release version, Release least, Release kubernetes) {
         return version.isBefore(least)
-                ? Optional.of(name + " " + version + " is too old: Kubernetes " + kubernetes.line() + " is supported with " + least + " or later")
+                ? Optional.of(name + " " + version + " is too old: Kubernetes " + kubernetes.line()
+                        + " is supported with " + least + " or later")
                 : Optional.empty();
     }
 }

@@ -25,21 +25,33 @@ final class TextReport {
             }
             add(lines, result, most);
         }
-        List<Result> questions = results.stream().filter(each -> each.outcome() instanceof Outcome.Question).toList();
+        List<Result> questions = results.stream()
+                .filter(each -> each.outcome() instanceof Outcome.Question)
+                .toList();
         if (!questions.isEmpty()) {
             lines.addAll(List.of("", "Questions that objects cannot answer"));
             questions.forEach(question -> add(lines, question, most));
         }
-        Function<String, Long> count = status -> results.stream().filter(each -> each.outcome().status().equals(status)).count();
+        Function<String, Long> count = status -> results.stream()
+                .filter(each -> each.outcome().status().equals(status))
+                .count();
         lines.add("");
-        lines.add("%d passed, %d failed, %d to answer yourself, %d unknown, %d skipped".formatted(
-                count.apply("pass"), count.apply("fail"), count.apply("question"), count.apply("unknown"), count.apply("skipped")));
+        lines.add("%d passed, %d failed, %d to answer yourself, %d unknown, %d skipped"
+                .formatted(
+                        count.apply("pass"),
+                        count.apply("fail"),
+                        count.apply("question"),
+                        count.apply("unknown"),
+                        count.apply("skipped")));
         return lines;
     }
 
     private static void add(List<String> lines, Result result, int most) {
-        lines.add("  %-8s %s (%s)".formatted(
-                result.outcome().status().toUpperCase(Locale.ROOT), result.point().title(), result.point().id()));
+        lines.add("  %-8s %s (%s)"
+                .formatted(
+                        result.outcome().status().toUpperCase(Locale.ROOT),
+                        result.point().title(),
+                        result.point().id()));
         List<Finding> findings = result.findings();
         if (findings.isEmpty()) {
             lines.add(INDENT + result.message());

@@ -15,8 +15,15 @@ record Workload(Item item, JsonNode template) {
 
     /** Those of all namespaces, without finished pods and Jobs. */
     static Stream<Workload> all(Cluster cluster) {
-        return of(cluster, Resource.DEPLOYMENTS, Resource.STATEFUL_SETS, Resource.DAEMON_SETS, Resource.CRON_JOBS,
-                Resource.REPLICA_SETS, Resource.JOBS, Resource.PODS);
+        return of(
+                cluster,
+                Resource.DEPLOYMENTS,
+                Resource.STATEFUL_SETS,
+                Resource.DAEMON_SETS,
+                Resource.CRON_JOBS,
+                Resource.REPLICA_SETS,
+                Resource.JOBS,
+                Resource.PODS);
     }
 
     static Stream<Workload> judged(Cluster cluster) {
@@ -33,25 +40,30 @@ record Workload(Item item, JsonNode template) {
         return Stream.of(resources)
                 .flatMap(cluster::all)
                 .filter(each -> !isCopy(each) && !isOver(each))
-                .map(each -> new Workload(each, switch (each.resource()) {
-                    case PODS -> each.json();
-                    case CRON_JOBS -> each.at("/spec/jobTemplate/spec/template");
-                    default -> each.at("/spec/template");
-                }));
+                .map(each -> new Workload(
+                        each,
+                        switch (each.resource()) {
+                            case PODS -> each.json();
+                            case CRON_JOBS -> each.at("/spec/jobTemplate/spec/template");
+                            default -> each.at("/spec/template");
+                        }));
     }
 
     /** Whether it was made from the template of another workload. */
     static boolean isCopy(Item item) {
         return item.each("/metadata/ownerReferences")
                 .anyMatch(owner -> owner.path("controller").asBoolean(false)
-                        && Set.of("apps/v1", "batch/v1").contains(owner.path("apiVersion").asString(""))
+                        && Set.of("apps/v1", "batch/v1")
+                                .contains(owner.path("apiVersion").asString(""))
                         && WITH_TEMPLATE.contains(owner.path("kind").asString("")));
     }
 
     private static boolean isOver(Item item) {
         return switch (item.resource()) {
             case PODS -> Set.of("Succeeded", "Failed").contains(item.text("/status/phase"));
-            case JOBS -> item.condition("Complete", "True").isPresent() || item.condition("Failed", "True").isPresent();
+            case JOBS ->
+                item.condition("Complete", "True").isPresent()
+                        || item.condition("Failed", "True").isPresent();
             case REPLICA_SETS -> item.at("/spec/replicas").asInt(1) == 0;
             default -> false;
         };
@@ -67,7 +79,9 @@ record Workload(Item item, JsonNode template) {
 
     /** Init containers, too. */
     Stream<JsonNode> containers() {
-        return Stream.concat(pod().path("initContainers").valueStream(), pod().path("containers").valueStream());
+        return Stream.concat(
+                pod().path("initContainers").valueStream(),
+                pod().path("containers").valueStream());
     }
 
     /** Whether the label selector at the pointer of another object selects its pods. */

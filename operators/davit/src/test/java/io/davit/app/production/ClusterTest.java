@@ -25,7 +25,8 @@ class ClusterTest {
 
         assertThat(cluster.all(Resource.NODES).map(Item::name)).containsExactly("a", "b");
         assertThat(cluster.all(Resource.NODES)).hasSize(2);
-        assertThat(asked).containsExactly("/version", "/api/v1/nodes?limit=500", "/api/v1/nodes?limit=500&continue=x%2Fy%3D");
+        assertThat(asked)
+                .containsExactly("/version", "/api/v1/nodes?limit=500", "/api/v1/nodes?limit=500&continue=x%2Fy%3D");
     }
 
     @Test
@@ -54,16 +55,21 @@ class ClusterTest {
     void refusedCredentialsEndTheAudit() {
         Cluster cluster = answering(status(401));
 
-        assertThatThrownBy(() -> cluster.all(Resource.NODES)).isInstanceOf(ClientException.class).hasMessageContaining("credentials");
+        assertThatThrownBy(() -> cluster.all(Resource.NODES))
+                .isInstanceOf(ClientException.class)
+                .hasMessageContaining("credentials");
     }
 
     private Cluster answering(Api.Answer... answers) {
         Deque<Api.Answer> left = new ArrayDeque<>(List.of(answers));
         left.addFirst(new Api.Answer(200, Json.object().put("gitVersion", "v1.36.0")));
-        return new Cluster(path -> {
-            asked.add(path);
-            return left.removeFirst();
-        }, Set.of(), Instant.EPOCH);
+        return new Cluster(
+                path -> {
+                    asked.add(path);
+                    return left.removeFirst();
+                },
+                Set.of(),
+                Instant.EPOCH);
     }
 
     private static Api.Answer page(String name, String next) {
