@@ -48,9 +48,12 @@ class SamplesInTheGuideTest {
     static List<Arguments> blocks() throws IOException {
         List<Arguments> blocks = new ArrayList<>();
         try (Stream<Path> guide = Files.list(Path.of("guide"))) {
-            for (Path page : Stream.concat(Stream.of(CHECKOUT.resolve("README.md")), guide.sorted()).toList()) {
+            for (Path page : Stream.concat(Stream.of(CHECKOUT.resolve("README.md")), guide.sorted())
+                    .toList()) {
                 if (page.toString().endsWith(".md") && !page.equals(FOLLOWED)) {
-                    BLOCK.matcher(Files.readString(page)).results().forEach(block -> blocks.add(Arguments.of(page, block.group(1))));
+                    BLOCK.matcher(Files.readString(page))
+                            .results()
+                            .forEach(block -> blocks.add(Arguments.of(page, block.group(1))));
                 }
             }
         }
@@ -64,8 +67,11 @@ class SamplesInTheGuideTest {
                 .map(SamplesInTheGuideTest::lines)
                 .toList();
 
-        assertThat(SOURCES.stream().anyMatch(source -> pieces.stream().allMatch(piece -> Collections.indexOfSubList(source, piece) >= 0)))
-                .withFailMessage("No sample or test has this block of %s; add one in src-docs/samples:%n%s", page, block)
+        assertThat(SOURCES.stream()
+                        .anyMatch(source ->
+                                pieces.stream().allMatch(piece -> Collections.indexOfSubList(source, piece) >= 0)))
+                .withFailMessage(
+                        "No sample or test has this block of %s; add one in src-docs/samples:%n%s", page, block)
                 .isTrue();
     }
 

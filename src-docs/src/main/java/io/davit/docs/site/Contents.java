@@ -20,7 +20,10 @@ record Contents(Page index, List<Part> parts) {
         index.linksByHeading().forEach((heading, links) -> {
             List<Page> pages = new ArrayList<>();
             for (String link : links) {
-                if (!heading.equals(index.title()) && isPage(link) && Files.exists(guide.resolve(link)) && listed.add(link)) {
+                if (!heading.equals(index.title())
+                        && isPage(link)
+                        && Files.exists(guide.resolve(link))
+                        && listed.add(link)) {
                     pages.add(Page.read(guide.resolve(link)));
                 }
             }
@@ -37,6 +40,7 @@ record Contents(Page index, List<Part> parts) {
 
     /** The index first. */
     List<Page> pages() {
-        return Stream.concat(Stream.of(index), parts.stream().flatMap(part -> part.pages().stream())).toList();
+        return Stream.concat(Stream.of(index), parts.stream().flatMap(part -> part.pages().stream()))
+                .toList();
     }
 }

@@ -45,7 +45,10 @@ final class Page {
         this.document = PARSER.parse(markdown);
         Map<String, Integer> seen = new HashMap<>();
         descendants(document).filter(Heading.class::isInstance).forEach(heading -> {
-            String anchor = NOT_IN_ANCHORS.matcher(text(heading).toLowerCase(Locale.ROOT)).replaceAll("").replace(' ', '-');
+            String anchor = NOT_IN_ANCHORS
+                    .matcher(text(heading).toLowerCase(Locale.ROOT))
+                    .replaceAll("")
+                    .replace(' ', '-');
             int earlier = seen.merge(anchor, 1, Integer::sum) - 1;
             anchors.put(heading, earlier == 0 ? anchor : anchor + "-" + earlier);
         });
@@ -65,7 +68,11 @@ final class Page {
     }
 
     String title() {
-        return children(document).filter(Heading.class::isInstance).map(Page::text).findFirst().orElse(name);
+        return children(document)
+                .filter(Heading.class::isInstance)
+                .map(Page::text)
+                .findFirst()
+                .orElse(name);
     }
 
     boolean hasAnchor(String anchor) {
@@ -80,7 +87,8 @@ final class Page {
     /** Where its links lead, by the heading above them. */
     Map<String, List<String>> linksByHeading() {
         Map<String, List<String>> links = new LinkedHashMap<>();
-        parts().forEach(part -> links.put(text(part.getFirst()), part.stream().flatMap(Page::links).toList()));
+        parts().forEach(part -> links.put(
+                text(part.getFirst()), part.stream().flatMap(Page::links).toList()));
         return links;
     }
 

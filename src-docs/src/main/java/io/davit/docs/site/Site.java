@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import tools.jackson.databind.node.ArrayNode;
 
 /** Writes the guide as HTML that needs no server and no network: a file for each page, a search index, and {@code all.html} for printing. */
@@ -36,11 +37,23 @@ public final class Site {
             String body = outline(page) + page.html("", link -> address(link, page, false)) + neighbours(page);
             Files.writeString(site.resolve(page.name() + ".html"), frame(page.title(), page.name(), body));
         }
-        Files.writeString(site.resolve("all.html"), frame(contents.index().title(), "all", everything()));
+        Files.writeString(
+                site.resolve("all.html"), frame(contents.index().title(), "all", chapterNumbers() + everything()));
         Files.writeString(site.resolve("search-index.js"), "const SECTIONS = " + searchIndex() + ";\n");
         for (String asset : List.of("guide.css", "search.js")) {
             Files.writeString(site.resolve(asset), resource(asset));
         }
+    }
+
+    /** Paper has no links, so there each page is a numbered chapter, and a link to another one shows its number. */
+    private String chapterNumbers() {
+        List<Page> pages = contents.pages();
+        return IntStream.range(1, pages.size())
+                .mapToObj(number -> """
+                        #%1$s h1::before { content: "%2$d. "; }
+                        article:not(#%1$s) :is(a[href="#%1$s"], a[href^="#%1$s--"])::after { content: " (ch.\\a0 %2$d)"; }
+                        """.formatted(pages.get(number).name(), number))
+                .collect(Collectors.joining("", "<style media=\"print\">\n", "</style>\n"));
     }
 
     private String everything() {
@@ -65,8 +78,10 @@ public final class Site {
     }
 
     private String frame(String title, String name, String body) throws IOException {
-        Map<String, String> values = Map.of("title", escape(title), "name", name, "navigation", navigation(name), "body", body);
-        return PLACEHOLDER.matcher(resource("page.html"))
+        Map<String, String> values =
+                Map.of("title", escape(title), "name", name, "navigation", navigation(name), "body", body);
+        return PLACEHOLDER
+                .matcher(resource("page.html"))
                 .replaceAll(found -> Matcher.quoteReplacement(values.getOrDefault(found.group(1), "")));
     }
 
@@ -75,7 +90,9 @@ public final class Site {
         for (Contents.Part part : contents.parts()) {
             boolean open = part.pages().stream().anyMatch(page -> page.name().equals(current));
             html.append("<details%s><summary>%s</summary>\n".formatted(open ? " open" : "", escape(part.title())));
-            part.pages().forEach(page -> html.append(link(page, page.name().equals(current) ? " aria-current=\"page\"" : "")));
+            part.pages()
+                    .forEach(page ->
+                            html.append(link(page, page.name().equals(current) ? " aria-current=\"page\"" : "")));
             html.append("</details>\n");
         }
         return html.toString();
@@ -105,11 +122,12 @@ public final class Site {
     private ArrayNode searchIndex() {
         ArrayNode index = Json.array();
         for (Page page : contents.pages()) {
-            page.sections().forEach(section -> index.addObject()
-                    .put("page", page.title())
-                    .put("heading", section.heading())
-                    .put("url", page.name() + ".html#" + section.anchor())
-                    .put("text", section.text()));
+            page.sections()
+                    .forEach(section -> index.addObject()
+                            .put("page", page.title())
+                            .put("heading", section.heading())
+                            .put("url", page.name() + ".html#" + section.anchor())
+                            .put("text", section.text()));
         }
         return index;
     }

@@ -17,7 +17,10 @@ final class Guide {
 
     /** Its Java blocks, in order. */
     static List<String> code(Path page) throws IOException {
-        return JAVA.matcher(Files.readString(page)).results().map(block -> block.group(1)).toList();
+        return JAVA.matcher(Files.readString(page))
+                .results()
+                .map(block -> block.group(1))
+                .toList();
     }
 
     /** The lines of its shell blocks, in order. */

@@ -106,7 +106,8 @@ class ProjectsIT {
 
         edit(KIND, "import jakarta", code.get(0) + "import jakarta");
         edit(KIND, "public record Spec(@NotBlank String html) {}", code.get(1));
-        Files.writeString(terminal.directory().resolve("src/test/java/com/example/webpages/CopiesTest.java"), code.get(2));
+        Files.writeString(
+                terminal.directory().resolve("src/test/java/com/example/webpages/CopiesTest.java"), code.get(2));
         edit(OPERATOR, DEPLOYMENT, DEPLOYMENT + code.get(3));
         terminal.run("./mvnw test");
     }

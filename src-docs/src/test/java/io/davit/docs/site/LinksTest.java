@@ -25,7 +25,9 @@ class LinksTest {
     void leadToFilesAndHeadingsThatExist() throws IOException {
         List<Path> files = markdownFiles();
 
-        assertThat(files).contains(CHECKOUT.resolve("README.md"), GUIDE.resolve("index.md").toAbsolutePath());
+        assertThat(files)
+                .contains(
+                        CHECKOUT.resolve("README.md"), GUIDE.resolve("index.md").toAbsolutePath());
         assertThat(files.stream().flatMap(LinksTest::brokenLinks)).isEmpty();
     }
 
@@ -36,7 +38,8 @@ class LinksTest {
                 [good](#the-a-page-again) [good](a.md) [good](https://example.com) [file](b.md) [heading](a.md#b) [plain](http://example.com)
                 """);
 
-        assertThat(brokenLinks(page)).containsExactly(page + ": b.md", page + ": a.md#b", page + ": http://example.com");
+        assertThat(brokenLinks(page))
+                .containsExactly(page + ": b.md", page + ": a.md#b", page + ": http://example.com");
     }
 
     @Test
@@ -50,7 +53,9 @@ class LinksTest {
     }
 
     private static Stream<String> brokenLinks(Path file) {
-        return Page.read(file).links().stream().filter(link -> !works(file, link)).map(link -> file + ": " + link);
+        return Page.read(file).links().stream()
+                .filter(link -> !works(file, link))
+                .map(link -> file + ": " + link);
     }
 
     private static boolean works(Path file, String link) {

@@ -20,7 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 class SiteTest {
 
-    private static final Pattern ADDRESS = Pattern.compile("<(?:a|link|script)\\b[^>]*(?:href|src)=\"([^\"#]*)#?([^\"]*)\"");
+    private static final Pattern ADDRESS =
+            Pattern.compile("<(?:a|link|script)\\b[^>]*(?:href|src)=\"([^\"#]*)#?([^\"]*)\"");
 
     @TempDir
     static Path site;
@@ -39,7 +40,8 @@ class SiteTest {
             }
         }
         List<String> broken = new ArrayList<>();
-        files.forEach((name, html) -> ADDRESS.matcher(html).results()
+        files.forEach((name, html) -> ADDRESS.matcher(html)
+                .results()
                 .filter(link -> name.endsWith(".html") && !link.group(1).contains(":"))
                 .filter(link -> !files.getOrDefault(link.group(1).isEmpty() ? name : link.group(1), "")
                         .contains(link.group(2).isEmpty() ? "\n" : "id=\"" + link.group(2) + "\""))
@@ -51,37 +53,58 @@ class SiteTest {
 
     @Test
     void theOnePageVersionHasThePagesInReadingOrder() {
-        assertThat(site.resolve("all.html")).content().containsSubsequence(
-                "<article id=\"index\">", "<article id=\"run\">", "<article id=\"first-operator\">", "<article id=\"reference-metrics\">");
+        assertThat(site.resolve("all.html"))
+                .content()
+                .containsSubsequence(
+                        "<article id=\"index\">",
+                        "<article id=\"run\">",
+                        "<article id=\"first-operator\">",
+                        "<article id=\"reference-metrics\">");
     }
 
     @Test
     void textStaysTextAndRepeatedHeadingsDiffer() {
         String html = new Page("a", "# One\n\n<script>x</script>\n\n# One").html("", link -> link);
 
-        assertThat(html).contains("&lt;script&gt;", "id=\"one\"", "id=\"one-1\"").doesNotContain("<script>");
+        assertThat(html)
+                .contains("&lt;script&gt;", "id=\"one\"", "id=\"one-1\"")
+                .doesNotContain("<script>");
     }
 
     @Test
     void searchesInABrowserWithoutAServer(@TempDir Path temp) throws Exception {
         assumeTrue(
-                Stream.of(System.getenv("PATH").split(File.pathSeparator)).anyMatch(each -> Files.isExecutable(Path.of(each, "chromium"))),
+                Stream.of(System.getenv("PATH").split(File.pathSeparator))
+                        .anyMatch(each -> Files.isExecutable(Path.of(each, "chromium"))),
                 "chromium is not on the PATH");
         List<String> command = new ArrayList<>(List.of(
-                "chromium", "--headless", "--disable-gpu", "--disable-quic", "--no-first-run", "--disable-background-networking",
-                "--disable-component-update", "--disable-sync", "--user-data-dir=" + temp.resolve("profile"), "--dump-dom"));
+                "chromium",
+                "--headless",
+                "--disable-gpu",
+                "--disable-quic",
+                "--no-first-run",
+                "--disable-background-networking",
+                "--disable-component-update",
+                "--disable-sync",
+                "--user-data-dir=" + temp.resolve("profile"),
+                "--dump-dom"));
         if ("root".equals(System.getProperty("user.name"))) {
             command.add("--no-sandbox");
         }
         command.add(site.resolve("index.html").toUri() + "?q=Damaged+store");
         Path page = temp.resolve("page.html");
-        Process browser = new ProcessBuilder(command).redirectOutput(page.toFile()).redirectError(ProcessBuilder.Redirect.DISCARD).start();
+        Process browser = new ProcessBuilder(command)
+                .redirectOutput(page.toFile())
+                .redirectError(ProcessBuilder.Redirect.DISCARD)
+                .start();
         try {
             assertThat(browser.waitFor(2, TimeUnit.MINUTES)).isTrue();
         } finally {
             browser.destroyForcibly();
         }
 
-        assertThat(page).content().contains("<ol><li><a href=\"bad-days.html#a-damaged-store\">", "<mark>damaged</mark>");
+        assertThat(page)
+                .content()
+                .contains("<ol><li><a href=\"bad-days.html#a-damaged-store\">", "<mark>damaged</mark>");
     }
 }
