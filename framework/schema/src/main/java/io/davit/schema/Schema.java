@@ -225,7 +225,7 @@ public final class Schema {
 
         /** In the order given. */
         public Builder properties(Map<String, Schema> values) {
-            properties = new LinkedHashMap<>(values);
+            properties = values.isEmpty() ? Map.of() : new LinkedHashMap<>(values);
             return this;
         }
 

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Reads the schema of a custom resource from its JSON. */
+/** Reads the schema of a custom resource from its JSON. A large one has thousands of fields, so what is empty is shared. */
 final class SchemaReader {
 
     private static final String EXTENSION = "x-kubernetes-";
@@ -58,7 +58,7 @@ final class SchemaReader {
 
     private static Constraints constraints(ObjectNode json) {
         String pattern = json.path("pattern").asString("");
-        return new Constraints(
+        Constraints read = new Constraints(
                 number(json, "minimum"),
                 flag(json, "exclusiveMinimum"),
                 number(json, "maximum"),
@@ -72,6 +72,7 @@ final class SchemaReader {
                 flag(json, "uniqueItems"),
                 count(json, "minProperties"),
                 count(json, "maxProperties"));
+        return read.equals(Constraints.NONE) ? Constraints.NONE : read;
     }
 
     private static Map<String, Schema> properties(JsonNode json) {
@@ -91,13 +92,13 @@ final class SchemaReader {
                 schemas.add(read(schema));
             }
         }
-        return schemas;
+        return List.copyOf(schemas);
     }
 
     private static Set<String> texts(JsonNode list) {
         Set<String> texts = new LinkedHashSet<>();
         list.forEach(each -> texts.add(each.asString("")));
-        return texts;
+        return texts.isEmpty() ? Set.of() : texts;
     }
 
     private static ListType listType(String word) {

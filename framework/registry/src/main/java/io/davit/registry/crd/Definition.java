@@ -98,8 +98,6 @@ final class Definition {
         GroupVersionKind kind =
                 new GroupVersionKind(group(), version.name(), names.path("kind").asString(""));
         Schema schema = schema(version);
-        // read now: a lambda that names the version would keep its whole tree, several times the size of its JSON
-        List<PrinterColumn> columns = columns(version);
         ResourceDefinition.Builder definition = ResourceDefinition.builder(kind, plural())
                 .singular(names.path("singular").asString(""))
                 .listKind(names.path("listKind").asString(""))
@@ -110,7 +108,7 @@ final class Definition {
                 .custom(true)
                 .schema(() -> schema)
                 .selectableFields(selectable(version))
-                .table(() -> TablePrinters.custom(columns))
+                .table(() -> TablePrinters.custom(columns(version)))
                 .needsVersion(true)
                 .deprecationWarning(deprecation(version, kind));
         if (hasStatus(version)) {
