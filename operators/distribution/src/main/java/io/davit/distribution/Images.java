@@ -49,7 +49,7 @@ public final class Images {
         }
     }
 
-    /** Java and nothing else: users' operators can start from it. */
+    /** Java and nothing else: users' operators can start from it, so it has no labels that they would inherit. */
     private JibContainerBuilder base() throws IOException {
         String architecture = System.getProperty("os.arch").replace("aarch64", "arm64");
         return Jib.fromScratch()
@@ -59,9 +59,7 @@ public final class Images {
                 .addFileEntriesLayer(Layer.of(layers.resolve("runtime"), time))
                 .addEnvironmentVariable("PATH", HOME + "/runtime/bin:/usr/bin:/bin")
                 .addEnvironmentVariable("LANG", "C.UTF-8")
-                .setUser(Layer.USER)
-                .addLabel("org.opencontainers.image.version", version)
-                .addLabel("org.opencontainers.image.licenses", "Apache-2.0");
+                .setUser(Layer.USER);
     }
 
     private JibContainerBuilder controlPlane() throws IOException {
@@ -87,13 +85,14 @@ public final class Images {
         for (String layer : List.of("libraries", "application", "cache")) {
             image.addFileEntriesLayer(Layer.of(layers.resolve(name).resolve(layer), time));
         }
-        return image;
+        return image.addLabel("org.opencontainers.image.title", name)
+                .addLabel("org.opencontainers.image.version", version)
+                .addLabel("org.opencontainers.image.licenses", "Apache-2.0");
     }
 
     private void write(String name, JibContainerBuilder image) throws Exception {
         Path cache = layers.resolve("compressed");
-        var written = image.addLabel("org.opencontainers.image.title", name)
-                .containerize(destination(name).setApplicationLayersCache(cache).setBaseImageLayersCache(cache));
+        var written = image.containerize(destination(name).setApplicationLayersCache(cache).setBaseImageLayersCache(cache));
         System.out.println(written.getTargetImage() + " " + written.getImageId());
     }
 
