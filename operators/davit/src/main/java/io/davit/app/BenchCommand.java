@@ -38,7 +38,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "bench",
         description = "Measures a server of its own, over TLS and authenticated, beside a raw server and a bare log.",
-        footer = {"", "Loopback only, in a temporary directory, and it ends by itself: 7 minutes, or 1 with --short."},
+        footer = {"", "Loopback only, in a temporary directory, and it ends by itself: 10 minutes, or 2 with --short."},
         mixinStandardHelpOptions = true)
 final class BenchCommand implements Callable<Integer> {
 
