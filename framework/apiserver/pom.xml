@@ -12,6 +12,11 @@
   <name>Davit API server</name>
   <description>The HTTP face of the registry, on Spring WebFlux and Spring Security.</description>
 
+  <properties>
+    <!-- Most modules wait for this one, and its long tests mostly wait too. -->
+    <forkCount>2</forkCount>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.davit</groupId>

@@ -12,6 +12,11 @@
   <name>Davit test</name>
   <description>JUnit extension: the API layer in this JVM, with a fabric8 client.</description>
 
+  <properties>
+    <!-- Most modules wait for this one, and its long tests mostly wait too. -->
+    <forkCount>2</forkCount>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.davit</groupId>

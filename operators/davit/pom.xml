@@ -13,6 +13,8 @@
   <description>The application behind ./davit: the API layer with the embedded store.</description>
 
   <properties>
+    <!-- The build ends with this module, whose long tests mostly wait. -->
+    <forkCount>2</forkCount>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
 
