@@ -7,7 +7,10 @@ metadata:
   {{- end }}
 spec:
   type: {{ .Values.service.type }}
-  selector: {{- include "controlPlane.selector" . | nindent 4 }}
+  selector:
+    {{- include "controlPlane.selector" . | nindent 4 }}
+    # A further replica would be another cluster, with objects of its own.
+    statefulset.kubernetes.io/pod-name: {{ include "controlPlane.name" . }}-0
   ports:
   - name: https
     port: {{ .Values.service.port }}

@@ -103,6 +103,8 @@ spec:
   selector:
     app.kubernetes.io/name: davit-control-plane
     app.kubernetes.io/instance: "blue"
+    # A further replica would be another cluster, with objects of its own.
+    statefulset.kubernetes.io/pod-name: blue-0
   ports:
   - name: https
     port: 443
