@@ -24,6 +24,7 @@ import io.davit.registry.subresource.Scales;
 import io.davit.registry.subresource.TokenGrant;
 import io.davit.registry.subresource.TokenRequests;
 import io.davit.registry.webhook.Webhooks;
+import io.davit.registry.write.Authors;
 import io.davit.registry.write.Deleter;
 import io.davit.registry.write.Hook;
 import io.davit.registry.write.Writer;
@@ -46,6 +47,7 @@ public final class Registry implements AutoCloseable {
     private final Catalog catalog = new Catalog();
     private final AdmissionChain admission;
     private final Clock clock;
+    private final Authors authors;
     private final Writer writer;
     private final Deleter deleter;
     private final DefinitionController definitionLife;
@@ -71,8 +73,9 @@ public final class Registry implements AutoCloseable {
         Map<GroupResource, Hook> hooks = new HashMap<>();
         this.admission = AdmissionPlugins.all(
                 catalog, roles, authorizer, extensions, webhooks, new StoredQuotaStatus(catalog, this::writer));
-        this.writer = new Writer(admission, hooks, catalog, clock);
-        this.deleter = new Deleter(admission, hooks, clock);
+        this.authors = new Authors(clock);
+        this.writer = new Writer(admission, hooks, catalog, authors, clock);
+        this.deleter = new Deleter(admission, hooks, authors, clock);
 
         // subresources that are more than a part of their object
         this.scales = new Scales(writer, catalog);
@@ -129,6 +132,10 @@ public final class Registry implements AutoCloseable {
 
     public Catalog catalog() {
         return catalog;
+    }
+
+    public Authors authors() {
+        return authors;
     }
 
     public Writer writer() {

@@ -84,7 +84,7 @@ final class Creation extends WriteSteps {
         if (isRevision(Meta.of(object).resourceVersion())) {
             throw ApiException.badRequest("resourceVersion should not be set on objects to be created");
         }
-        return served.stored().store().compareAndSet(key, 0, bytes);
+        return write(key, 0, bytes);
     }
 
     /** Whether a resourceVersion names a state; junk never does. */

@@ -29,17 +29,19 @@ public final class Deleter {
 
     private final AdmissionChain admission;
     private final Map<GroupResource, Hook> hooks;
+    private final Authors authors;
     private final Clock clock;
 
-    public Deleter(AdmissionChain admission, Map<GroupResource, Hook> hooks, Clock clock) {
+    public Deleter(AdmissionChain admission, Map<GroupResource, Hook> hooks, Authors authors, Clock clock) {
         this.admission = admission;
         this.hooks = hooks;
+        this.authors = authors;
         this.clock = clock;
     }
 
     /** The same, for deletions that admission has seen in another form. */
     public Deleter withoutAdmission() {
-        return new Deleter(AdmissionChain.NONE, hooks, clock);
+        return new Deleter(AdmissionChain.NONE, hooks, authors, clock);
     }
 
     public Deleted delete(Target target, DeleteRequest deletion, WriteOptions options) {
@@ -158,7 +160,7 @@ public final class Deleter {
             return new Done(answer(target, marked, json));
         }
         byte[] bytes = Json.bytes(StoredJson.ordered(served.codec().workingToStored(marked.deepCopy())));
-        return switch (served.stored().store().compareAndSet(current.key(), current.revision(), bytes)) {
+        return switch (authors.write(served.stored().store(), current.key(), current.revision(), bytes, options)) {
             case Outcome.Committed done ->
                 new Done(answer(target, marked, Answers.stored(served, marked, bytes, done.revision())));
             case Outcome.Stale stale -> new Lost(stale);
@@ -169,7 +171,7 @@ public final class Deleter {
         boolean answers = target.served().definition().answersWithDeleted();
         long revision = current.revision();
         if (!options.dryRun()) {
-            Outcome outcome = target.served().stored().store().compareAndSet(current.key(), current.revision(), null);
+            Outcome outcome = authors.write(target.served().stored().store(), current.key(), current.revision(), null, options);
             if (outcome instanceof Outcome.Stale stale) {
                 return new Lost(stale);
             }

@@ -169,7 +169,7 @@ final class Update extends WriteSteps {
             context.limits().checkUpdate(bytes, options);
         }
         Outcome outcome =
-                served.stored().store().compareAndSet(current.key(), current.revision(), finished ? null : bytes);
+                write(current.key(), current.revision(), finished ? null : bytes);
         if (finished && outcome instanceof Outcome.Committed) {
             context.hook(target).deleted(object);
         }

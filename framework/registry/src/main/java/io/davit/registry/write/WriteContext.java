@@ -15,7 +15,8 @@ record WriteContext(
         Map<GroupResource, Hook> hooks,
         NewMetadata metadata,
         FieldManagement managers,
-        SizeLimits limits) {
+        SizeLimits limits,
+        Authors authors) {
 
     /** What the kind needs done beside its own object. */
     Hook hook(Target target) {

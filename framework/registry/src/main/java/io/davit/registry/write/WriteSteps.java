@@ -164,6 +164,11 @@ abstract sealed class WriteSteps permits Creation, Update {
         }
     }
 
+    /** Writes a key, and notes the author of the new revision. */
+    final Outcome write(String key, long expected, byte @Nullable [] value) {
+        return context.authors().write(served.stored().store(), key, expected, value, options);
+    }
+
     /** Writes {@link #bytes}, unless this is a dry run or nothing has changed. */
     abstract Outcome compareAndSet();
 
