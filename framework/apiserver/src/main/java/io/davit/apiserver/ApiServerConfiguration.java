@@ -23,6 +23,8 @@ import io.davit.apiserver.security.Authenticator;
 import io.davit.apiserver.security.Authenticators;
 import io.davit.apiserver.security.BootstrapTokens;
 import io.davit.apiserver.security.ClientCertificates;
+import io.davit.apiserver.security.Frontend;
+import io.davit.apiserver.security.FrontendFilter;
 import io.davit.apiserver.security.ProxiedUsers;
 import io.davit.apiserver.security.SecurityFilter;
 import io.davit.apiserver.security.ServiceAccounts;
@@ -194,6 +196,7 @@ public class ApiServerConfiguration {
 
     @Bean
     SecurityWebFilterChain securityChain(
+            DavitServerOptions options,
             Authenticators authenticators,
             Audit audit,
             Flows flows,
@@ -210,7 +213,12 @@ public class ApiServerConfiguration {
                 authorization::asksOthers,
                 new Counting(registry.catalog()),
                 tracing);
-        return new MatcherSecurityWebFilterChain(ServerWebExchangeMatchers.anyExchange(), List.of(filter));
+        Frontend frontend = options.frontend();
+        return new MatcherSecurityWebFilterChain(
+                ServerWebExchangeMatchers.anyExchange(),
+                frontend == null
+                        ? List.of(filter)
+                        : List.of(new FrontendFilter(frontend, authenticators, flows.timeout()), filter));
     }
 
     @Bean

@@ -6,6 +6,7 @@ import io.davit.apiserver.audit.AuditOptions;
 import io.davit.apiserver.authorization.Authorization;
 import io.davit.apiserver.images.ImageReviews;
 import io.davit.apiserver.security.Authenticator;
+import io.davit.apiserver.security.Frontend;
 import io.davit.apiserver.security.StaticToken;
 import io.davit.apiserver.tracing.TracingSettings;
 import io.davit.pki.Keyring;
@@ -36,6 +37,7 @@ public final class DavitServerOptions implements Cloneable {
     private List<StaticToken> tokens;
     private List<Authenticator> authenticators = List.of();
     private Predicate<String> anonymousPaths = path -> true;
+    private @Nullable Frontend frontend;
     private boolean bootstrapTokens;
     private @Nullable TrustedProxies proxies;
     private Duration eventTtl = EventExpiry.DEFAULT;
@@ -147,6 +149,15 @@ public final class DavitServerOptions implements Cloneable {
     /** Asked with each such request: the answer may change while the server runs. */
     public DavitServerOptions withAnonymousPaths(Predicate<String> allowed) {
         return with(copy -> copy.anonymousPaths = allowed);
+    }
+
+    /** What sees requests before the API does; null for nothing. */
+    public @Nullable Frontend frontend() {
+        return frontend;
+    }
+
+    public DavitServerOptions withFrontend(Frontend other) {
+        return with(copy -> copy.frontend = other);
     }
 
     /** Whether Secrets of the type {@code bootstrap.kubernetes.io/token} let in new nodes. */

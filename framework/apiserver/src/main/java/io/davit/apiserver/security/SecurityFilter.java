@@ -44,7 +44,7 @@ import reactor.core.scheduler.Schedulers;
  */
 public final class SecurityFilter implements WebFilter {
 
-    private static final Scheduler WAITING = Schedulers.fromExecutor(
+    static final Scheduler WAITING = Schedulers.fromExecutor(
             task -> Thread.ofVirtual().name("authenticate").start(task));
 
     private static final LongAdder KNOWN = Metrics.AUTHENTICATION_ATTEMPTS.with("success");

@@ -1,0 +1,59 @@
+package io.davit.apiserver.security;
+
+import io.davit.apiserver.endpoint.ApiRequest;
+import io.davit.apiserver.security.Frontend.Visit;
+import io.davit.apiserver.security.Frontend.Visitor;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.server.reactive.ServerHttpRequestDecorator;
+import org.springframework.http.server.reactive.ServerHttpResponseDecorator;
+import org.springframework.web.server.ServerWebExchange;
+import org.springframework.web.server.WebFilter;
+import org.springframework.web.server.WebFilterChain;
+import reactor.core.publisher.Mono;
+import reactor.netty.http.server.HttpServerRequest;
+
+/** Offers each request to a {@link Frontend}, before the {@link SecurityFilter}. */
+public final class FrontendFilter implements WebFilter {
+
+    private final Frontend frontend;
+    private final Authenticators authenticators;
+    private final Duration timeout;
+
+    /** @param timeout how long any request may take */
+    public FrontendFilter(Frontend frontend, Authenticators authenticators, Duration timeout) {
+        this.frontend = frontend;
+        this.authenticators = authenticators;
+        this.timeout = timeout;
+    }
+
+    @Override
+    public Mono<Void> filter(ServerWebExchange exchange, WebFilterChain chain) {
+        HttpServerRequest request = ServerHttpRequestDecorator.getNativeRequest(exchange.getRequest());
+        Mono<Void> answer = frontend.answer(new Visit(
+                request.requestHeaders().get(ApiRequest.TARGET, ""),
+                request,
+                ServerHttpResponseDecorator.getNativeResponse(exchange.getResponse()),
+                Mono.defer(() -> authenticate(exchange))));
+        return answer == null ? chain.filter(exchange) : answer;
+    }
+
+    private Mono<Visitor> authenticate(ServerWebExchange exchange) {
+        Credentials shown = Credentials.of(ApiRequest.read(exchange, timeout));
+        return Mono.fromCallable(() -> visitor(shown)).subscribeOn(SecurityFilter.WAITING);
+    }
+
+    private @Nullable Visitor visitor(Credentials shown) {
+        Identity identity = authenticators.await(shown);
+        if (identity == null || identity.caller().groups().contains(Identity.UNAUTHENTICATED)) {
+            return null;
+        }
+        X509Certificate certificate = shown.certificate();
+        return new Visitor(
+                identity.caller(),
+                shown.token(),
+                certificate == null ? Instant.MAX : certificate.getNotAfter().toInstant());
+    }
+}
