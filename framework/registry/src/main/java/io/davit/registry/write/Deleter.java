@@ -171,7 +171,8 @@ public final class Deleter {
         boolean answers = target.served().definition().answersWithDeleted();
         long revision = current.revision();
         if (!options.dryRun()) {
-            Outcome outcome = authors.write(target.served().stored().store(), current.key(), current.revision(), null, options);
+            Outcome outcome =
+                    authors.write(target.served().stored().store(), current.key(), current.revision(), null, options);
             if (outcome instanceof Outcome.Stale stale) {
                 return new Lost(stale);
             }

@@ -168,8 +168,7 @@ final class Update extends WriteSteps {
         if (!finished) {
             context.limits().checkUpdate(bytes, options);
         }
-        Outcome outcome =
-                write(current.key(), current.revision(), finished ? null : bytes);
+        Outcome outcome = write(current.key(), current.revision(), finished ? null : bytes);
         if (finished && outcome instanceof Outcome.Committed) {
             context.hook(target).deleted(object);
         }

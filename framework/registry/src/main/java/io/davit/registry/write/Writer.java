@@ -36,7 +36,8 @@ public final class Writer {
     private final WriteContext context;
 
     /** @param hooks by resource; entries may still be added while nothing is written */
-    public Writer(AdmissionChain admission, Map<GroupResource, Hook> hooks, Catalog catalog, Authors authors, Clock clock) {
+    public Writer(
+            AdmissionChain admission, Map<GroupResource, Hook> hooks, Catalog catalog, Authors authors, Clock clock) {
         this(new WriteContext(
                 admission, hooks, new NewMetadata(clock), new FieldManagement(catalog), new SizeLimits(), authors));
     }
@@ -48,7 +49,12 @@ public final class Writer {
     /** The same, for writes that admission has seen in another form. */
     public Writer withoutAdmission() {
         return new Writer(new WriteContext(
-                AdmissionChain.NONE, context.hooks(), context.metadata(), context.managers(), new SizeLimits(), context.authors()));
+                AdmissionChain.NONE,
+                context.hooks(),
+                context.metadata(),
+                context.managers(),
+                new SizeLimits(),
+                context.authors()));
     }
 
     /** From now on refuses objects that a cluster on etcd would refuse for their size. */
