@@ -10,6 +10,7 @@ import io.davit.operator.Reported;
 import io.davit.operator.runtime.api.ObservedMeta;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
+import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.Namespaced;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
@@ -19,7 +20,9 @@ import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.model.annotation.Group;
 import io.fabric8.kubernetes.model.annotation.Version;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -148,5 +151,38 @@ class WebPagesTest {
                     assertThat(why.observed()).containsKey("html");
                     assertThat(why.waitingFor()).singleElement().asString().contains("Deployment default/hello");
                 });
+    }
+
+    @Test
+    void recordsReconcilesAsEventsWhereAnAnnotationAsksForIt() throws Exception {
+        WebPage page = page("told", "Ahoy", null);
+        page.getMetadata().setAnnotations(Map.of("davit.io/explain", "true"));
+        server.client().resource(page).serverSideApply();
+        server.await(WebPage.class, "told", each -> each.getStatus() != null);
+
+        page.setSpec(new WebPage.Spec("Moin", null));
+        server.client().resource(page).serverSideApply();
+
+        TestServer.await("the change is told", () -> reconciles().anyMatch(each -> each.contains("Difference")));
+        assertThat(reconciles())
+                .anySatisfy(message -> assertThat(message)
+                        .startsWith("Trigger: ")
+                        .contains("\nDifference: ConfigMap default/told in data.index.html\n")
+                        .contains("\nDecision: html changed ConfigMap default/told\n")
+                        .contains("\nWaiting for: "))
+                .noneMatch(message -> message.contains("Moin") || message.contains("default/hello"));
+    }
+
+    private static Stream<String> reconciles() {
+        return server
+                .client()
+                .v1()
+                .events()
+                .inNamespace("default")
+                .withField("reason", "Reconciled")
+                .list()
+                .getItems()
+                .stream()
+                .map(Event::getMessage);
     }
 }

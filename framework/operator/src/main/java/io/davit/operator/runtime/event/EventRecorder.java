@@ -56,8 +56,17 @@ public final class EventRecorder {
 
     /** Records an Event, without waiting for the server. */
     public void record(HasMetadata about, String operator, Type type, String reason, String message) {
+        record(about.getMetadata().getUid(), about, operator, type, reason, message);
+    }
+
+    /** Records an Event that counts against a limit of its reason alone, so that it never displaces other Events of the resource. */
+    public void recordApart(HasMetadata about, String operator, Type type, String reason, String message) {
+        record(about.getMetadata().getUid() + "/" + reason, about, operator, type, reason, message);
+    }
+
+    private void record(String subject, HasMetadata about, String operator, Type type, String reason, String message) {
         String text = message.length() <= LONGEST_MESSAGE ? message : message.substring(0, LONGEST_MESSAGE - 1) + "…";
-        said.next(about.getMetadata().getUid(), type + " " + reason + " " + text)
+        said.next(subject, type + " " + reason + " " + text)
                 .map(counted -> event(about, operator, type, reason, text, counted))
                 .filter(event -> !queue.add(() -> send(event)))
                 .ifPresent(dropped -> LOG.debug("An Event was dropped: {}", dropped.getMessage()));

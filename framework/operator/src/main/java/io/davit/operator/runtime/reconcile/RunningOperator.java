@@ -251,6 +251,9 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
                 done.problems(),
                 next);
         explanations.add(key.toString(), explanation);
+        if (ReconcileEvents.areWanted(resource)) {
+            ReconcileEvents.record(operator.events(), operator.plan().name(), resource, explanation);
+        }
         if (!done.actions().isEmpty()) {
             LOG.info("{}: {}", explanation.resource(), Pass.summary(done.actions()));
         }

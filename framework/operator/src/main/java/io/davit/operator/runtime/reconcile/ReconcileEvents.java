@@ -1,0 +1,42 @@
+package io.davit.operator.runtime.reconcile;
+
+import io.davit.operator.runtime.event.EventRecorder;
+import io.davit.operator.runtime.explain.Explanation;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** Reconciles as Events, for resources that ask for them by an annotation. So kubectl and the console can show them, wherever the operator runs. */
+final class ReconcileEvents {
+
+    private static final String ANNOTATION = "davit.io/explain";
+    private static final String REASON = "Reconciled";
+
+    private ReconcileEvents() {}
+
+    static boolean areWanted(HasMetadata resource) {
+        Map<String, String> annotations = resource.getMetadata().getAnnotations();
+        return annotations != null && "true".equals(annotations.get(ANNOTATION));
+    }
+
+    static void record(EventRecorder events, String operator, HasMetadata resource, Explanation explanation) {
+        events.recordApart(resource, operator, EventRecorder.Type.Normal, REASON, message(explanation));
+    }
+
+    /** One fact in each line. Differences are paths of fields, never their values. */
+    static String message(Explanation explanation) {
+        List<String> lines = new ArrayList<>(List.of("Trigger: " + explanation.trigger()));
+        for (Explanation.Action action : explanation.actions()) {
+            if (!action.fields().isEmpty()) {
+                lines.add("Difference: " + action.object() + " in " + String.join(", ", action.fields()));
+            }
+            lines.add("Decision: " + action.method() + " " + action.verb() + " " + action.object());
+        }
+        if (explanation.actions().isEmpty()) {
+            lines.add("Decision: nothing to write");
+        }
+        explanation.waitingFor().forEach(problem -> lines.add("Waiting for: " + problem));
+        return String.join("\n", lines);
+    }
+}
