@@ -199,6 +199,11 @@
       </dependency>
       <dependency>
         <groupId>io.davit</groupId>
+        <artifactId>davit-console</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.davit</groupId>
         <artifactId>davit-balancer</artifactId>
         <version>${project.version}</version>
       </dependency>

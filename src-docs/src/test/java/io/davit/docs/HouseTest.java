@@ -39,6 +39,7 @@ class HouseTest {
             .that()
             .resideOutsideOfPackages(
                     Room.APISERVER.packages(),
+                    Room.CONSOLE.packages(),
                     Room.BENCH.packages(),
                     "io.davit.operator.runtime.connection..",
                     "io.davit.balancer.http..",

@@ -27,6 +27,7 @@ enum Room {
     BUILTIN("io.davit.builtin", KINDS, POLICY),
     REGISTRY("io.davit.registry", BUILTIN, POLICY, PATCH, CEL, QUOTA, RBAC, STORAGE),
     APISERVER("io.davit.apiserver", REGISTRY, PKI, STORAGE_ENCRYPTION),
+    CONSOLE("io.davit.console", APISERVER),
     STARTER("io.davit.starter", APISERVER, STORAGE_EMBEDDED),
     ANNOTATIONS("io.davit.operator"),
     GENERATOR("io.davit.generator", ANNOTATIONS),
@@ -55,6 +56,7 @@ enum Room {
     APPLICATION(
             "io.davit.app",
             APISERVER,
+            CONSOLE,
             STORAGE_EMBEDDED,
             SNAPSHOT,
             STORAGE_ETCD,

@@ -1,0 +1,98 @@
+package io.davit.console;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
+import java.util.zip.GZIPOutputStream;
+
+/** The files of the page and of its libraries. Each is read and compressed when a browser first asks for it. */
+final class Assets {
+
+    private static final String HERE = "io/davit/console/";
+    private static final String LIBRARIES = "lib/";
+    private static final Pattern NAME = Pattern.compile("([a-z]+/)?[a-z-]+\\.(html|js|css|svg)");
+
+    private static final Map<String, String> TYPES = Map.of(
+            "html", "text/html; charset=utf-8",
+            "js", "text/javascript; charset=utf-8",
+            "css", "text/css; charset=utf-8",
+            "svg", "image/svg+xml");
+
+    private final Map<String, Asset> loaded = new ConcurrentHashMap<>();
+
+    /** A file as it is sent. */
+    static final class Asset {
+        final String type;
+        final String tag;
+        final byte[] plain;
+        final byte[] gzipped;
+
+        private Asset(String name, byte[] content) {
+            this.type = TYPES.getOrDefault(name.substring(name.lastIndexOf('.') + 1), "");
+            this.tag = "W/\"" + Secrets.digest(content).substring(0, 20) + "\"";
+            this.plain = content;
+            this.gzipped = gzip(content);
+        }
+    }
+
+    /** @param name such as {@code views/list.js} */
+    Optional<Asset> find(String name) {
+        if (!NAME.matcher(name).matches()) {
+            return Optional.empty();
+        }
+        return Optional.ofNullable(loaded.computeIfAbsent(
+                name, _ -> content(name).map(bytes -> new Asset(name, bytes)).orElse(null)));
+    }
+
+    private static Optional<byte[]> content(String name) {
+        return name.startsWith(LIBRARIES) ? library(name.substring(LIBRARIES.length())) : read(HERE + "page/" + name);
+    }
+
+    private static Optional<byte[]> library(String name) {
+        return new String(read(HERE + "libraries.lock").orElseThrow(), UTF_8)
+                .lines()
+                .map(line -> line.split(" "))
+                .filter(words -> words[0].equals(name))
+                .findFirst()
+                .map(words -> withRelativeImports(verified(words[2], words[1])));
+    }
+
+    private static byte[] verified(String resource, String checksum) {
+        return read(resource)
+                .filter(content -> Secrets.digest(content).equals(checksum))
+                .orElseThrow(() ->
+                        new IllegalStateException(resource + " is missing, or its checksum is not in libraries.lock"));
+    }
+
+    /** Preact's hooks import it by a bare name. An import map would resolve that, but is an inline script. */
+    private static byte[] withRelativeImports(byte[] module) {
+        return new String(module, UTF_8)
+                .replace("from\"preact\"", "from\"./preact.js\"")
+                .getBytes(UTF_8);
+    }
+
+    private static Optional<byte[]> read(String resource) {
+        try (InputStream in = Assets.class.getClassLoader().getResourceAsStream(resource)) {
+            return in == null ? Optional.empty() : Optional.of(in.readAllBytes());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static byte[] gzip(byte[] content) {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (GZIPOutputStream out = new GZIPOutputStream(bytes)) {
+            out.write(content);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return bytes.toByteArray();
+    }
+}

@@ -1,0 +1,85 @@
+package io.davit.console;
+
+import io.davit.apiserver.DavitServerOptions;
+import io.davit.apiserver.request.Query;
+import io.davit.apiserver.security.Authenticator;
+import io.davit.apiserver.security.Credentials;
+import io.davit.apiserver.security.Frontend;
+import io.davit.apiserver.security.Identity;
+import io.davit.apiserver.status.Statuses;
+import io.davit.model.json.Json;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Mono;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The console on the port of an API server. Requests of its page pass authentication, audit and authorization like those of any client. */
+public final class Console implements Frontend, Authenticator {
+
+    public static final String PATH = Routes.ROOT;
+
+    /** Answers a POST by any authenticated client with a {@code code}, which signs one browser in as that client. */
+    public static final String CODE_PATH = PATH + "code";
+
+    public static final Duration CODE_LIFETIME = Duration.ofMinutes(2);
+
+    private final Routes routes;
+
+    private Console(Answers answers, Clock clock) {
+        this.routes = new Routes(new OnServer(answers), true, CODE_LIFETIME, clock);
+    }
+
+    /** The same server, with a console. */
+    public static DavitServerOptions addTo(DavitServerOptions options, Answers answers) {
+        Console console = new Console(answers, options.clock());
+        // first, so that the secret of a session is never sent to a token webhook
+        List<Authenticator> all = new ArrayList<>(List.of(console));
+        all.addAll(options.authenticators());
+        return options.withFrontend(console).withAuthenticators(all);
+    }
+
+    @Override
+    public @Nullable Mono<Void> answer(Visit visit) {
+        Mono<Void> own = routes.answer(visit);
+        if (own != null) {
+            return own;
+        }
+        Optional<String> secret = routes.sessions().extract(visit);
+        return secret.isEmpty() || routes.authorize(visit, secret.get())
+                ? null
+                : Replies.refuse(visit, Statuses.unauthorized());
+    }
+
+    /** Knows the sessions that began without a token, as with a client certificate. */
+    @Override
+    public @Nullable Identity identify(Credentials shown) {
+        return routes.sessions()
+                .find(shown.token())
+                .filter(visitor -> visitor.token().isEmpty())
+                .map(visitor -> Identity.of(visitor.caller()))
+                .orElse(null);
+    }
+
+    private record OnServer(Answers answers) implements Routes.Host {
+
+        @Override
+        public ObjectNode describe() {
+            return Json.object().put("local", false);
+        }
+
+        @Override
+        public Mono<Visitor> visitor(Visit visit) {
+            return visit.visitor();
+        }
+
+        @Override
+        public JsonNode answer(String topic, Query query, Visitor visitor) {
+            return answers.answer(topic, query, visitor);
+        }
+    }
+}

@@ -1,0 +1,60 @@
+package io.davit.console;
+
+import io.davit.apiserver.security.Frontend.Visitor;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Secrets that stand for a visitor for a while. A user's oldest one gives way to a new one, so no user can fill the memory or sign others out. */
+final class Grants {
+
+    static final int MOST_OF_A_USER = 32;
+
+    private final Map<String, Grant> byDigest = new LinkedHashMap<>();
+    private final Duration lifetime;
+    private final Clock clock;
+
+    private record Grant(Visitor visitor, Instant end) {}
+
+    Grants(Duration lifetime, Clock clock) {
+        this.lifetime = lifetime;
+        this.clock = clock;
+    }
+
+    synchronized void add(String secret, Visitor visitor) {
+        Instant now = clock.instant();
+        byDigest.values().removeIf(grant -> grant.end().isBefore(now));
+        List<String> own = byDigest.entrySet().stream()
+                .filter(each -> user(each.getValue().visitor()).equals(user(visitor)))
+                .map(Map.Entry::getKey)
+                .toList();
+        if (own.size() >= MOST_OF_A_USER) {
+            byDigest.remove(own.getFirst());
+        }
+        Instant end = now.plus(lifetime);
+        byDigest.put(
+                Secrets.digest(secret),
+                new Grant(visitor, visitor.notAfter().isBefore(end) ? visitor.notAfter() : end));
+    }
+
+    synchronized Optional<Visitor> find(String secret) {
+        return Optional.ofNullable(byDigest.get(Secrets.digest(secret)))
+                .filter(grant -> !grant.end().isBefore(clock.instant()))
+                .map(Grant::visitor);
+    }
+
+    /** Finds a secret for the last time. */
+    synchronized Optional<Visitor> take(String secret) {
+        Optional<Visitor> found = find(secret);
+        byDigest.remove(Secrets.digest(secret));
+        return found;
+    }
+
+    private static String user(Visitor visitor) {
+        return visitor.caller().name();
+    }
+}

@@ -1,0 +1,124 @@
+package io.davit.console;
+
+import io.davit.apiserver.request.Query;
+import io.davit.apiserver.security.Frontend.Visit;
+import io.davit.apiserver.security.Frontend.Visitor;
+import io.davit.apiserver.status.Statuses;
+import io.davit.model.json.Json;
+import io.davit.registry.request.Caller;
+import java.net.URI;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.function.Consumer;
+import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Mono;
+import reactor.netty.DisposableServer;
+import reactor.netty.http.server.HttpServer;
+import reactor.netty.http.server.HttpServerRequest;
+import reactor.netty.http.server.HttpServerResponse;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The console for any cluster, on a loopback port. It forwards the requests of a signed-in browser with the credentials of a kubeconfig. */
+public final class LocalConsole implements AutoCloseable {
+
+    private static final String LOOPBACK = "127.0.0.1";
+    private static final Visitor OWNER = new Visitor(Caller.of("kubeconfig"), "", Instant.MAX);
+
+    /** There is one code at a time, on the terminal of whoever started the console. It lasts until it is used. */
+    private static final Duration CODE_LIFETIME = Duration.ofDays(365);
+
+    private final Routes routes;
+    private final Forwarder forwarder;
+    private final DisposableServer server;
+    private final Consumer<String> nextCode;
+
+    /**
+     * The cluster to show.
+     *
+     * @param tls null for plain HTTP
+     * @param token empty without one
+     */
+    public record Cluster(URI server, @Nullable SSLContext tls, String token) {
+
+        @Override
+        public String toString() {
+            return server.toString();
+        }
+    }
+
+    /**
+     * Starts to serve.
+     *
+     * @param port 0 picks a free one
+     * @param nextCode is given a new code whenever one has been used
+     */
+    public LocalConsole(Cluster cluster, int port, Answers answers, Consumer<String> nextCode) {
+        this.nextCode = nextCode;
+        this.routes = new Routes(new OnLoopback(answers), false, CODE_LIFETIME, Clock.systemUTC());
+        this.forwarder = new Forwarder(cluster);
+        this.server = HttpServer.create()
+                .host(LOOPBACK)
+                .port(port)
+                .handle(this::handle)
+                .bindNow();
+    }
+
+    public URI url() {
+        return URI.create("http://" + LOOPBACK + ":" + server.port() + Routes.ROOT);
+    }
+
+    /** A code that signs one browser in. */
+    public String newCode() {
+        return routes.newCode(OWNER);
+    }
+
+    private Mono<Void> handle(HttpServerRequest request, HttpServerResponse response) {
+        Visit visit = new Visit(request.uri(), request, response, Mono.empty());
+        if (visit.target().equals("/")) {
+            return Replies.redirect(visit, Routes.ROOT);
+        }
+        Mono<Void> own = routes.answer(visit);
+        if (own != null) {
+            return own;
+        }
+        return routes.authorize(visit) ? forwarder.forward(visit) : Replies.refuse(visit, Statuses.unauthorized());
+    }
+
+    @Override
+    public void close() {
+        server.disposeNow();
+        forwarder.close();
+    }
+
+    private final class OnLoopback implements Routes.Host {
+
+        private final Answers answers;
+
+        OnLoopback(Answers answers) {
+            this.answers = answers;
+        }
+
+        @Override
+        public ObjectNode describe() {
+            return Json.object().put("local", true);
+        }
+
+        @Override
+        public Mono<Visitor> visitor(Visit visit) {
+            return Mono.just(OWNER);
+        }
+
+        @Override
+        public void codeUsed() {
+            nextCode.accept(newCode());
+        }
+
+        @Override
+        public JsonNode answer(String topic, Query query, Visitor visitor) {
+            return answers.answer(topic, query, visitor);
+        }
+    }
+}

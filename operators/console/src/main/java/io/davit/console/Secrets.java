@@ -1,0 +1,58 @@
+package io.davit.console;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.security.SecureRandom;
+import java.util.HexFormat;
+import java.util.Locale;
+
+/** Random strings, and the digests under which they are looked up. */
+final class Secrets {
+
+    /** Crockford's Base32, which has no letters that look like digits. */
+    private static final String ALPHABET = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";
+
+    private static final SecureRandom RANDOM = new SecureRandom();
+
+    private Secrets() {}
+
+    /** 200 bits. */
+    static String token() {
+        return random(40);
+    }
+
+    /** 80 bits, in groups for people. */
+    static String code() {
+        return String.join("-", random(4), random(4), random(4), random(4));
+    }
+
+    /** A code without the differences in how people type it. */
+    static String normalize(String code) {
+        return code.toUpperCase(Locale.ROOT)
+                .replace("-", "")
+                .replace(" ", "")
+                .replace('O', '0')
+                .replace('I', '1')
+                .replace('L', '1');
+    }
+
+    static String digest(String secret) {
+        return digest(secret.getBytes(UTF_8));
+    }
+
+    static String digest(byte[] content) {
+        try {
+            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(content));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    private static String random(int length) {
+        StringBuilder text = new StringBuilder(length);
+        RANDOM.ints(length, 0, ALPHABET.length()).forEach(at -> text.append(ALPHABET.charAt(at)));
+        return text.toString();
+    }
+}

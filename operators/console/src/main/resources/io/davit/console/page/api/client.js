@@ -1,0 +1,84 @@
+// Requests to the Kubernetes API, and to the console's own answers.
+import { key, sessionEnded } from './session.js';
+import { t } from '../texts.js';
+
+export const TABLE = 'application/json;as=Table;v=v1;g=meta.k8s.io,application/json';
+export const METADATA = 'application/json;as=PartialObjectMetadataList;v=v1;g=meta.k8s.io,application/json';
+export const MERGE_PATCH = 'application/merge-patch+json';
+
+export class ApiError extends Error {
+  constructor(code, status) {
+    super(status?.message || t.errors.code(code));
+    this.code = code;
+    this.reason = status?.reason;
+  }
+}
+
+export function url(path, query = {}) {
+  const given = Object.entries(query).filter(([, value]) => value !== undefined && value !== '' && value !== false);
+  const text = new URLSearchParams(given.flatMap(([name, value]) => [value].flat().map(each => [name, each]))).toString();
+  return text ? `${path}?${text}` : path;
+}
+
+/** The response, if it is a success. */
+export async function request(path, { method = 'GET', query, accept = 'application/json', body, type = 'application/json', signal } = {}) {
+  const headers = { Accept: accept, 'Davit-Console-Key': key(), ...(body && { 'Content-Type': type }) };
+  const response = await fetch(url(path, query), { method, headers, body: body && JSON.stringify(body), signal, cache: 'no-store' }).catch(error => {
+    throw signal?.aborted ? error : new ApiError(0, { message: t.errors.unreachable });
+  });
+  if (response.ok) return response;
+  if (response.status === 401) sessionEnded();
+  throw new ApiError(response.status, await response.json().catch(() => undefined));
+}
+
+export const json = async (path, options) => (await request(path, options)).json();
+
+export const ask = (topic, query, signal) => json(`ask/${topic}`, { query, signal });
+
+/** The query that reads at a past revision. */
+export const exactly = at => (at ? { resourceVersion: at, resourceVersionMatch: 'Exact' } : {});
+
+/** Turns "not found" into undefined. */
+export function unlessMissing(error) {
+  if (error.code !== 404) throw error;
+}
+
+/** The pages of a list. The first is small, so that it is soon on the screen. */
+export async function* pages(path, { query, at, accept, signal }) {
+  let page = await json(path, { query: { ...query, ...exactly(at), limit: 200 }, accept, signal });
+  yield page;
+  while (page.metadata?.continue) {
+    page = await json(path, { query: { ...query, continue: page.metadata.continue, limit: 1000 }, accept, signal });
+    yield page;
+  }
+}
+
+/** Extension servers may answer with plain objects where a table was asked for. */
+export function asTable(answer) {
+  if (answer.kind === 'Table') return answer;
+  return {
+    columnDefinitions: [{ name: 'Name' }, { name: 'Age' }],
+    rows: (answer.items ?? [answer]).map(object => ({ object, cells: [object.metadata.name] })),
+  };
+}
+
+/** The lines of a response, in the batches in which they arrive. */
+export async function* lines(response) {
+  const reader = response.body.pipeThrough(new TextDecoderStream()).getReader();
+  let rest = '';
+  for (let read = await reader.read(); !read.done; read = await reader.read()) {
+    const batch = (rest + read.value).split('\n');
+    rest = batch.pop();
+    yield batch;
+  }
+  if (rest) yield [rest];
+}
+
+/** Does the work for each item, a few at a time. */
+export async function eachAtOnce(items, work, atOnce = 4) {
+  const left = items[Symbol.iterator]();
+  const worker = async () => {
+    for (const item of left) await work(item);
+  };
+  await Promise.all(Array.from({ length: atOnce }, worker));
+}

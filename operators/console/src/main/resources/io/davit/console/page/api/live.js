@@ -1,0 +1,133 @@
+// Lists and objects that follow the cluster, or stand at a past revision.
+import { pause, useState, useTask } from '../ui.js';
+import { TABLE, asTable, exactly, json, pages, unlessMissing } from './client.js';
+import { pathOf } from './kinds.js';
+import { watch } from './watch.js';
+
+/** However many changes arrive, the screen is drawn five times a second. */
+const DRAW_EVERY = 200;
+const RETRY_AFTER = 2000;
+const POLL_EVERY = 5000;
+
+/** The rows of a server-side table. A row keeps its cells and its name, and no more unless whole objects are asked for. */
+class Rows {
+  columns = [];
+  #byKey = new Map();
+  #all = [];
+  #removed = false;
+
+  constructor(whole) {
+    this.whole = whole;
+  }
+
+  take(table, type = 'ADDED') {
+    if (table.columnDefinitions?.length) this.columns = table.columnDefinitions;
+    const received = Date.now();
+    for (const { cells, object } of table.rows ?? []) {
+      const { namespace = '', name, creationTimestamp } = object.metadata;
+      const key = `${namespace}/${name}`;
+      if (type === 'DELETED') {
+        this.#removed = this.#byKey.delete(key) || this.#removed;
+        continue;
+      }
+      let row = this.#byKey.get(key);
+      if (!row) {
+        row = { key, namespace, name };
+        this.#byKey.set(key, row);
+        this.#all.push(row);
+      }
+      Object.assign(row, { cells, received, created: Date.parse(creationTimestamp), object: this.whole ? object : undefined, text: undefined });
+    }
+  }
+
+  /** The same array each time where possible: sorted in place, it is nearly sorted the next time. */
+  get all() {
+    if (this.#removed) this.#all = this.#all.filter(row => this.#byKey.get(row.key) === row);
+    this.#removed = false;
+    return this.#all;
+  }
+}
+
+async function follow(kind, { namespace, at, labelSelector, fieldSelector, whole }, signal, show) {
+  const path = pathOf(kind, namespace);
+  const query = { labelSelector, fieldSelector, includeObject: whole ? 'Object' : 'Metadata' };
+  const rows = new Rows(whole);
+  let loading = true;
+  let timer;
+  const draw = () => {
+    clearTimeout(timer);
+    timer = undefined;
+    if (!signal.aborted) show({ columns: rows.columns, rows: rows.all, loading, at });
+  };
+  const drawSoon = () => (timer ??= setTimeout(draw, DRAW_EVERY));
+  try {
+    let revision;
+    for await (const page of pages(path, { query, at, accept: TABLE, signal })) {
+      rows.take(asTable(page));
+      loading = Boolean(page.metadata.continue);
+      if (revision && loading) drawSoon();
+      else draw();
+      revision = page.metadata.resourceVersion;
+    }
+    if (at || !kind.verbs.includes('watch')) return;
+    await watch(path, { query, accept: TABLE, revision, signal }, (type, object) => {
+      const table = asTable(object);
+      rows.take(table, type);
+      drawSoon();
+      return table.rows[0].object.metadata.resourceVersion;
+    }).catch(unlessForbidden);
+  } finally {
+    clearTimeout(timer);
+  }
+}
+
+/** Whoever may read but not watch gets the same by polling. */
+function unlessForbidden(error) {
+  if (error.code !== 403) throw error;
+}
+
+/** Runs `attempt` again after it has ended or failed; once only for the past, which does not change. */
+async function keepUp(attempt, at, signal, onError) {
+  while (!signal.aborted) {
+    const error = await attempt().then(() => undefined, failure => failure);
+    if (signal.aborted) return;
+    const isExpiredWatch = !at && error?.code === 410;
+    if (error && !isExpiredWatch) onError(error);
+    if (at) return;
+    await pause(isExpiredWatch ? 100 : error && !(error.code >= 400 && error.code < 500) ? RETRY_AFTER : POLL_EVERY, signal);
+  }
+}
+
+/** `{columns, rows, loading, error}` of a kind; nothing for a kind that the server lacks. */
+export function useTable(kind, options) {
+  const [state, setState] = useState({ columns: [], rows: [], loading: Boolean(kind) });
+  useTask(signal => {
+    if (!kind) return;
+    setState(before => ({ ...before, loading: true, error: undefined }));
+    keepUp(() => follow(kind, options, signal, setState), options.at, signal, error => setState({ columns: [], rows: [], error }));
+  }, [kind?.id, JSON.stringify(options)]);
+  return state;
+}
+
+export const readObject = (kind, namespace, name, at, signal) =>
+  json(pathOf(kind, namespace, name), { query: exactly(at), signal }).catch(unlessMissing);
+
+/** `{object, at, loading, error}`; there is no object where it does not exist. A failure keeps the last state, and so an edit of it. */
+export function useObject(kind, namespace, name, at) {
+  const [state, setState] = useState({ loading: true });
+  useTask(signal => {
+    const attempt = async () => {
+      const object = await readObject(kind, namespace, name, at, signal);
+      if (signal.aborted) return;
+      setState({ object, at });
+      if (at || !kind.verbs.includes('watch')) return;
+      const query = { fieldSelector: `metadata.name=${name.replace(/[\\,=]/g, '\\$&')}` };
+      await watch(pathOf(kind, namespace), { query, signal }, (type, next) => {
+        setState({ object: type === 'DELETED' ? undefined : next });
+        return next.metadata.resourceVersion;
+      }).catch(unlessForbidden);
+    };
+    keepUp(attempt, at, signal, error => setState(before => (at || before.at ? { error } : { object: before.object, error })));
+  }, [kind.id, namespace, name, at]);
+  return state;
+}

@@ -1,0 +1,42 @@
+// One watch, resumed for as long as it is wanted.
+import { pause } from '../ui.js';
+import { ApiError, lines, request } from './client.js';
+
+/** Resolves when the tab is shown or hidden, or the signal aborts. */
+function visibilityChange(signal) {
+  return new Promise(resolve => {
+    document.addEventListener('visibilitychange', resolve, { once: true, signal });
+    signal.addEventListener('abort', resolve, { once: true });
+  });
+}
+
+/**
+ * Tells `on` each event after `revision`, until the signal aborts or a failure is thrown. `on` returns the revision of the event.
+ * A hidden tab holds no watch: over HTTP/1.1 all tabs together have six connections.
+ */
+export async function watch(path, { query, accept, revision, signal }, on) {
+  while (!signal.aborted) {
+    const round = new AbortController();
+    const either = AbortSignal.any([signal, round.signal]);
+    const changed = visibilityChange(either).then(() => round.abort());
+    if (document.hidden) {
+      await changed;
+      continue;
+    }
+    try {
+      const response = await request(path, { query: { ...query, watch: true, resourceVersion: revision }, accept, signal: either });
+      for await (const batch of lines(response)) {
+        for (const line of batch.filter(Boolean)) {
+          const { type, object } = JSON.parse(line);
+          if (type === 'ERROR') throw new ApiError(object.code, object);
+          revision = on(type, object);
+        }
+      }
+      await pause(500, either);
+    } catch (error) {
+      if (!either.aborted) throw error;
+    } finally {
+      round.abort();
+    }
+  }
+}

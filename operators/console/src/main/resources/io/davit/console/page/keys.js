@@ -1,0 +1,35 @@
+// Single-key shortcuts. Each view adds its own while it is shown.
+import { shared, useLayoutEffect, useRef } from './ui.js';
+
+const bound = new Set();
+
+/** They can be switched off, as WCAG 2.1.4 asks: speech input would set them off. */
+export const shortcutsOn = shared(localStorage.getItem('shortcuts') !== 'off');
+
+export function switchShortcuts(on) {
+  localStorage.setItem('shortcuts', on ? 'on' : 'off');
+  shortcutsOn.set(on);
+}
+
+/** @param keys actions by `KeyboardEvent.key`, with `ctrl+` in front where it is held; one that returns false has not used the key */
+export function useKeys(keys) {
+  const latest = useRef();
+  latest.current = keys;
+  useLayoutEffect(() => {
+    bound.add(latest);
+    return () => bound.delete(latest);
+  }, []);
+}
+
+addEventListener('keydown', event => {
+  if (event.defaultPrevented || event.metaKey || !shortcutsOn.get() || document.querySelector('dialog[open]')) return;
+  if (event.target.matches('input:not([type=range], [type=checkbox]), textarea, select')) {
+    if (event.key === 'Escape') document.querySelector('main')?.focus();
+    return;
+  }
+  // AltGr, which some keyboards need for brackets, comes as Ctrl and Alt
+  const name = (event.ctrlKey && !event.altKey ? 'ctrl+' : '') + event.key;
+  if (event.altKey && !/^[[\]]$/.test(event.key)) return;
+  const action = [...bound].map(keys => keys.current[name]).findLast(Boolean);
+  if (action && action(event) !== false) event.preventDefault();
+});

@@ -1,0 +1,76 @@
+// Quantities, times and states, as kubectl writes them.
+
+const FACTORS = { n: 1e-9, u: 1e-6, m: 1e-3, k: 1e3, M: 1e6, G: 1e9, T: 1e12, P: 1e15, Ki: 2 ** 10, Mi: 2 ** 20, Gi: 2 ** 30, Ti: 2 ** 40, Pi: 2 ** 50 };
+
+export function quantity(text = '0') {
+  const [, digits, suffix] = /^(.*?)([numkMGTP]|[KMGTP]i)?$/.exec(String(text));
+  return Number(digits) * (FACTORS[suffix] ?? 1) || 0;
+}
+
+export const rounded = value => String(Number(value.toPrecision(3)));
+
+export const cores = value => (value && value < 1 ? `${rounded(value * 1000)}m` : rounded(value));
+
+export function bytes(value) {
+  const unit = ['Ti', 'Gi', 'Mi', 'Ki'].find(each => value >= FACTORS[each]);
+  return unit ? rounded(value / FACTORS[unit]) + unit : String(Math.round(value));
+}
+
+export function age(then, now) {
+  if (Number.isNaN(then)) return '';
+  const seconds = Math.max(0, Math.floor((now - then) / 1000));
+  if (seconds < 120) return `${seconds}s`;
+  if (seconds < 3 * 3600) return `${Math.floor(seconds / 60)}m`;
+  return seconds < 48 * 3600 ? `${Math.floor(seconds / 3600)}h` : `${Math.floor(seconds / 86400)}d`;
+}
+
+const SECONDS = { s: 1, m: 60, h: 3600, d: 86400, y: 365 * 86400 };
+
+/** The milliseconds of an age such as `3m20s`; NaN for anything else. */
+export function millisOf(text) {
+  return /^(\d+[smhdy])+$/.test(text) ? text.match(/\d+./g).reduce((sum, part) => sum + parseInt(part, 10) * SECONDS[part.at(-1)] * 1000, 0) : NaN;
+}
+
+/** The time of day, with the date unless it is today. */
+export function clock(time) {
+  const date = new Date(time);
+  if (Number.isNaN(date.getTime())) return '';
+  const day = date.toDateString() === new Date().toDateString() ? '' : `${date.toLocaleDateString('sv')} `;
+  return day + date.toLocaleTimeString('en-GB');
+}
+
+const GOOD = /^(Running|Ready|Active|Bound|Available|Completed?|Succeeded|Verified|Established)$/;
+const BAD = /Err|BackOff|Fail|OOMKilled|Evicted|NotReady|Lost|Invalid|Unknown|^Warning$/;
+const BUSY = /^(Pending|ContainerCreating|PodInitializing|Terminating|Init:.*|Suspended|Released|SchedulingGated)$|SchedulingDisabled/;
+
+/** `good`, `bad`, `busy` or nothing, for a word of a status column. */
+export function toneOf(word) {
+  if (BAD.test(word)) return 'bad';
+  return BUSY.test(word) ? 'busy' : GOOD.test(word) ? 'good' : '';
+}
+
+/** Whether a cell such as `1/3` says that some are missing. */
+export function isShort(cell) {
+  const [, have, want] = /^(\d+)\/(\d+)$/.exec(cell) ?? [];
+  return Number(have) < Number(want);
+}
+
+/** Conditions that are well when they are false. */
+const INVERTED = /Pressure$|Unavailable$|Fail|^Stalled$|^Degraded$|^ScalingLimited$|^Disruption|^Suspended$|^Reconciling$/;
+
+export function toneOfCondition({ type, status, reason }) {
+  if (reason === 'PodCompleted') return '';
+  if (status !== 'True' && status !== 'False') return 'busy';
+  return (status === 'True') === !INVERTED.test(type) ? 'good' : 'bad';
+}
+
+/** A label selector as a query takes it. */
+export function selectorText(selector) {
+  const labels = selector.matchLabels ?? (selector.matchExpressions ? {} : selector);
+  const expression = ({ key, operator, values }) =>
+    ({ Exists: key, DoesNotExist: `!${key}` })[operator] ?? `${key} ${String(operator).toLowerCase()} (${values})`;
+  return [...Object.entries(labels).map(([key, value]) => `${key}=${value}`), ...(selector.matchExpressions ?? []).map(expression)].join(',');
+}
+
+/** The items of what should be a list of maps. Custom resources may have anything in its place. */
+export const itemsOf = list => (Array.isArray(list) ? list.filter(item => item !== null && typeof item === 'object') : []);

@@ -1,0 +1,162 @@
+// An object as YAML, with the managers of its fields in the margin and completion from its schema.
+// The text is in a plain textarea, which screen readers and phones know; the colours are in a copy behind it.
+import { html, useAsync, useEffect, useMemo, useRef, useState } from '../ui.js';
+import { loadSchema } from '../api/schema.js';
+import { pathText, without } from '../model/changes.js';
+import { completions, fromYaml, outline, ownersOf, toYaml } from '../model/yaml.js';
+import { Problem } from '../parts/basics.js';
+import { t } from '../texts.js';
+import { Review } from './review.js';
+
+/** Longer texts have no colours and no margin, so that typing stays quick. */
+const MOST_DECORATED = 3000;
+const LINE_REM = 1.25;
+const MOST_CHOICES = 10;
+
+/** Edits that are not saved, by object. They outlast a visit to another view. */
+const drafts = new Map();
+addEventListener('beforeunload', event => drafts.size > 0 && event.preventDefault());
+
+const textOf = object => toYaml({ ...object, metadata: without(object.metadata, ['managedFields']) });
+
+const newer = (one, other) => (other?.metadata.resourceVersion - one.metadata.resourceVersion > 0 ? other : one);
+
+function useDraft(key) {
+  const [, redraw] = useState();
+  return [drafts.get(key), draft => {
+    if (draft) drafts.set(key, draft);
+    else drafts.delete(key);
+    redraw({});
+  }];
+}
+
+function parse(text) {
+  try {
+    return { value: fromYaml(text) };
+  } catch (error) {
+    return { error: { message: error.mark ? t.editor.syntax(error.mark.line + 1, error.reason) : error.message } };
+  }
+}
+
+function caretOf({ value, selectionStart }) {
+  const before = value.slice(0, selectionStart).split('\n');
+  return { row: before.length - 1, column: before.at(-1).length };
+}
+
+/** Unlike setting the value, this can be undone. */
+const insert = text => document.execCommand('insertText', false, text);
+
+function Margin({ owners, managers }) {
+  return html`<div class="margin" aria-hidden="true">${owners.map((names, row) => html`
+    <div class=${names.length ? `owner-${managers.indexOf(names[0]) % 5}` : ''} title=${names.join(', ')}>
+      <span>${String(names) === String(owners[row - 1]) ? '' : names.join(', ')}</span><span>${row + 1}</span></div>`)}</div>`;
+}
+
+const coloured = (line, { keyStart = 0, keyEnd = 0 }) => [line.slice(0, keyStart), html`<b>${line.slice(keyStart, keyEnd)}</b>`, `${line.slice(keyEnd)}\n`];
+
+export function Editor({ kind, object, at, isNew, focus, onSaved }) {
+  const area = useRef();
+  const [unsaved, setDraft] = useDraft(`${kind.id}/${object.metadata.namespace}/${object.metadata.name}`);
+  const draft = at ? undefined : unsaved;
+  const [caret, setCaret] = useState({ row: 0, column: 0 });
+  const [offer, setOffer] = useState();
+  const [reviewing, setReviewing] = useState(false);
+  const schemaAt = useAsync(signal => loadSchema(kind, signal), [kind.id]).value ?? (() => undefined);
+  const readOnly = Boolean(at) || !kind.verbs.includes(isNew ? 'create' : 'patch');
+  // with the caret in it, the text stands still
+  const [held, setHeld] = useState();
+  // the answer to a write may come before the watch tells of it
+  const [written, setWritten] = useState();
+  const base = at ? object : draft?.base ?? newer(held ?? object, written);
+  const original = useMemo(() => textOf(base), [base]);
+  const text = draft?.text ?? original;
+  const parsed = useMemo(() => parse(text), [text]);
+  const lines = useMemo(() => text.split('\n'), [text]);
+  const places = useMemo(() => outline(lines), [lines]);
+  const decorated = lines.length <= MOST_DECORATED;
+  const managed = base.metadata.managedFields ?? [];
+  const ownersAt = place => (place.keyEnd === place.keyStart && !place.isText && typeof place.path.at(-1) !== 'number' ? [] : ownersOf(managed, parsed.value ?? base, place.path));
+  const owners = useMemo(() => (decorated ? places.map(ownersAt) : []), [places, base]);
+  useEffect(() => {
+    if (focus) area.current.focus();
+  }, [focus]);
+
+  const suggest = asked => {
+    const now = area.current.value.split('\n');
+    const { row, column } = caretOf(area.current);
+    const { start, choices } = completions(schemaAt, outline(now), now, row, column);
+    setOffer(choices.length && (asked || start < column) ? { row, start, choices, active: 0 } : undefined);
+  };
+  const accept = choice => {
+    const end = area.current.selectionStart;
+    area.current.setSelectionRange(end - caretOf(area.current).column + offer.start, end);
+    insert(choice.text);
+    suggest(true);
+  };
+  const input = ({ target }) => {
+    setDraft(target.value === original ? undefined : { base, text: target.value });
+    setCaret(caretOf(target));
+    suggest(false);
+  };
+  const review = () => draft && parsed.value && setReviewing(true);
+  const newLine = () => {
+    const { row, column } = caretOf(area.current);
+    const before = area.current.value.split('\n')[row].slice(0, column);
+    insert(`\n${' '.repeat(/^[ -]*/.exec(before)[0].length + (/:$|: \|-?$/.test(before) ? 2 : 0))}`);
+  };
+  const keyDown = event => {
+    const move = by => setOffer({ ...offer, active: (offer.active + by + offer.choices.length) % offer.choices.length });
+    const take = () => accept(offer.choices[offer.active]);
+    const keys = event.ctrlKey || event.metaKey
+      ? { ' ': () => suggest(true), s: review }
+      : offer ? { ArrowDown: () => move(1), ArrowUp: () => move(-1), Enter: take, Tab: take, Escape: () => setOffer() } : { Enter: newLine };
+    if (offer && /^(ArrowLeft|ArrowRight|Home|End)$/.test(event.key)) setOffer();
+    if (readOnly || event.isComposing || !keys[event.key]) return;
+    event.preventDefault();
+    keys[event.key]();
+  };
+  const moved = ({ target }) => setCaret(caretOf(target));
+  const leave = () => {
+    setOffer();
+    setHeld();
+  };
+  const saved = result => {
+    setReviewing(false);
+    setWritten(result);
+    setDraft();
+    onSaved?.(result);
+  };
+
+  const place = places[Math.min(caret.row, places.length - 1)];
+  const chosen = offer?.choices[offer.active];
+  const firstChoice = Math.max(0, (offer?.active ?? 0) - MOST_CHOICES + 1);
+  return html`<div class="tools bar">
+      <span class="quiet">${at ? t.editor.past : readOnly ? '' : t.editor.hint}</span>
+      ${!readOnly && html`<button disabled=${!draft} onClick=${() => setDraft()}>${t.editor.discard}</button>
+        <button class="primary" disabled=${!draft || !parsed.value} onClick=${review}>${t.editor.review}</button>`}
+    </div>
+    <div class="editor"><div>
+      ${decorated && html`<${Margin} owners=${owners} managers=${[...new Set(managed.map(entry => entry.manager))]} />`}
+      <div class="code">
+        <pre aria-hidden="true">${decorated ? lines.map((line, row) => coloured(line, places[row])) : `${text}\n`}</pre>
+        <textarea ref=${area} value=${text} readonly=${readOnly} wrap="off" spellcheck=${false} autocapitalize="off" autocomplete="off"
+          aria-label=${t.editor.label} aria-describedby="field-help" aria-autocomplete="list"
+          aria-controls=${offer && 'completions'} aria-activedescendant=${offer && `completion-${offer.active}`}
+          onInput=${input} onKeyDown=${keyDown} onKeyUp=${moved} onClick=${event => { moved(event); setOffer(); }}
+          onFocus=${() => readOnly || setHeld(object)} onBlur=${leave} />
+        ${offer && html`<ul id="completions" class="choices" role="listbox" aria-label=${t.editor.completions}
+          style=${{ top: `${(offer.row + 1) * LINE_REM + 0.5}rem`, left: `${offer.start}ch` }}>
+          ${offer.choices.map((choice, index) => index >= firstChoice && index < firstChoice + MOST_CHOICES && html`
+            <li id="completion-${index}" role="option" aria-selected=${index === offer.active}
+              onMouseDown=${event => { event.preventDefault(); accept(choice); }}>${choice.name}<span class="quiet">${choice.type}</span></li>`)}
+        </ul>`}
+      </div>
+    </div></div>
+    <div id="field-help" class="field-help">
+      ${parsed.error && !offer ? html`<${Problem} error=${parsed.error} />` : html`
+        <p><code>${pathText(chosen?.type ? [...place.parent, chosen.name] : place.path)}</code> <span class="quiet">${t.editor.owners(ownersAt(place))}</span></p>
+        <p class="quiet">${chosen?.description ?? schemaAt(place.path)?.description}</p>`}
+    </div>
+    ${reviewing && html`<${Review} kind=${kind} title=${t.review.title} edit=${{ base: isNew ? undefined : base, edited: parsed.value }}
+      onSaved=${saved} onClose=${() => setReviewing(false)} />`}`;
+}

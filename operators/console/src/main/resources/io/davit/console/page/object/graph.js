@@ -1,0 +1,87 @@
+// Owners and dependents, from left to right.
+import { html, useAsync, useRef } from '../ui.js';
+import { TABLE, asTable, eachAtOnce, pages } from '../api/client.js';
+import { kindOf, pathOf, storedKinds } from '../api/kinds.js';
+import { readObject } from '../api/live.js';
+import { Loaded, Quiet } from '../parts/basics.js';
+import { cellOf } from '../parts/table.js';
+import { objectLink } from '../route.js';
+import { t } from '../texts.js';
+
+const MOST_DEPENDENTS = 40;
+const MOST_LEVELS = 8;
+
+/** After the first look at all kinds, only these and those that had a dependent are read again. */
+const USUAL_DEPENDENTS = ['pods', 'replicasets.apps', 'jobs.batch'];
+
+const nodeOf = (kind, { uid, name, namespace }) => ({ kind, uid, name, namespace });
+
+/** The objects at the top of all chains of owners, and by each uid on the way the nodes below it. */
+async function climb(kind, metadata, at, signal, found = { roots: [], below: new Map() }, level = 0) {
+  const node = nodeOf(kind, metadata);
+  let owned = false;
+  for (const reference of level < MOST_LEVELS ? metadata.ownerReferences ?? [] : []) {
+    const ownerKind = kindOf(reference);
+    const owner = ownerKind && await readObject(ownerKind, metadata.namespace, reference.name, at, signal).catch(() => undefined);
+    if (owner?.metadata.uid !== reference.uid) continue;
+    owned = true;
+    const known = found.below.has(reference.uid);
+    found.below.set(reference.uid, [...(found.below.get(reference.uid) ?? []), node]);
+    if (!known) await climb(ownerKind, owner.metadata, at, signal, found, level + 1);
+  }
+  if (!owned) found.roots.push(node);
+  return found;
+}
+
+/** All objects of some kinds that have an owner, by the uid of each owner. */
+async function ownedObjects(kinds, namespace, at, signal) {
+  const byOwner = new Map();
+  await eachAtOnce(kinds, async kind => {
+    try {
+      for await (const page of pages(pathOf(kind, namespace), { at, accept: TABLE, signal })) {
+        const table = asTable(page);
+        const states = table.columnDefinitions.flatMap((column, index) => (['Status', 'Ready'].includes(column.name) ? [{ column, index }] : []));
+        for (const { cells, object: { metadata } } of table.rows ?? []) {
+          const node = { ...nodeOf(kind, metadata), states: states.map(({ column, index }) => [column, cells[index]]) };
+          for (const { uid } of metadata.ownerReferences ?? []) {
+            if (!byOwner.has(uid)) byOwner.set(uid, []);
+            byOwner.get(uid).push(node);
+          }
+        }
+      }
+    } catch {
+      // a kind that the user may not list has no nodes
+    }
+  });
+  return byOwner;
+}
+
+function Node({ node, below, current, above }) {
+  const dependents = above.includes(node.uid) ? [] : below(node.uid);
+  const state = ([column, cell]) => html`<span>${column.name === 'Ready' && `${t.graph.ready} `}${cellOf(column, cell)}</span>`;
+  return html`<li>
+    <a class="node" href=${objectLink(node.kind.id, node.namespace, node.name, 'graph')} aria-current=${node.uid === current ? 'true' : undefined}>
+      <span class="quiet">${node.kind.kind}</span><strong>${node.name}</strong><span class="states">${node.states?.map(state)}</span></a>
+    ${dependents.length > 0 && html`<ul>
+      ${dependents.slice(0, MOST_DEPENDENTS).map(each => html`<${Node} key=${each.uid} node=${each} below=${below} current=${current} above=${[...above, node.uid]} />`)}
+      ${dependents.length > MOST_DEPENDENTS && html`<li><span class="node">${t.more(dependents.length - MOST_DEPENDENTS)}</span></li>`}
+    </ul>`}
+  </li>`;
+}
+
+export function Graph({ kind, object: { metadata }, at }) {
+  const worthReading = useRef();
+  const graph = useAsync(async signal => {
+    const kinds = storedKinds().filter(each => (each.namespaced || !metadata.namespace) && (at || (worthReading.current?.has(each.id) ?? true)));
+    const [chains, owned] = await Promise.all([climb(kind, metadata, at, signal), ownedObjects(kinds, metadata.namespace, at, signal)]);
+    signal.throwIfAborted();
+    worthReading.current = new Set([...USUAL_DEPENDENTS, ...[...owned.values()].flat().map(node => node.kind.id)]);
+    const isCurrent = node => node.uid === metadata.uid;
+    const below = uid => (owned.get(uid) ?? chains.below.get(uid) ?? []).toSorted((one, other) => isCurrent(other) - isCurrent(one) || one.name.localeCompare(other.name));
+    return { roots: chains.roots.length ? chains.roots : [nodeOf(kind, metadata)], below };
+  }, [metadata.uid, at], at ? 0 : 3000);
+  const show = ({ roots, below }) => html`
+    <ul class="graph">${roots.map(root => html`<${Node} key=${root.uid} node=${root} below=${below} current=${metadata.uid} above=${[]} />`)}</ul>
+    ${roots[0].uid === metadata.uid && !below(metadata.uid).length && html`<${Quiet}>${t.graph.alone}<//>`}`;
+  return html`<div class="card scroll"><${Loaded} state=${graph} show=${show} /></div>`;
+}

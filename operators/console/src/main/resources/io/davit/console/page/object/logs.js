@@ -1,0 +1,71 @@
+// The log of a container, followed.
+import { html, useLayoutEffect, useRef, useState, useTask } from '../ui.js';
+import { lines, request } from '../api/client.js';
+import { pathOfObject } from '../api/kinds.js';
+import { useKeys } from '../keys.js';
+import { Problem, Quiet } from '../parts/basics.js';
+import { t } from '../texts.js';
+
+export const KEPT_LINES = 5000;
+const DRAW_EVERY = 100;
+
+/** Colours and cursor movements of terminals. */
+export const withoutEscapes = text => text.replace(/\x1b\[[0-9;?]*[A-Za-z]/g, '');
+
+export function useContainer({ metadata, spec }) {
+  const names = [...spec.containers, ...(spec.initContainers ?? []), ...(spec.ephemeralContainers ?? [])].map(each => each.name);
+  const [container, choose] = useState(names.find(name => name === metadata.annotations?.['kubectl.kubernetes.io/default-container']) ?? names[0]);
+  const choice = html`<select aria-label=${t.logs.container} value=${container} onChange=${event => choose(event.target.value)}>
+    ${names.map(name => html`<option>${name}</option>`)}</select>`;
+  return [container, choice];
+}
+
+/** Text that stays scrolled to its end, unless the reader has scrolled away from there. */
+export function Output({ label, text, live }) {
+  const box = useRef();
+  const atEnd = useRef(true);
+  useLayoutEffect(() => {
+    if (atEnd.current) box.current.scrollTop = box.current.scrollHeight;
+  }, [text]);
+  const scrolled = ({ target }) => (atEnd.current = target.scrollHeight - target.scrollTop - target.clientHeight < 30);
+  return html`<pre ref=${box} class="output" tabindex="0" role="log" aria-live=${live ? 'polite' : 'off'} aria-label=${label} onScroll=${scrolled}>${text}</pre>`;
+}
+
+export function Logs({ kind, object, at }) {
+  const field = useRef();
+  const [container, choice] = useContainer(object);
+  const [options, setOptions] = useState({ previous: false, timestamps: false });
+  const [filter, setFilter] = useState('');
+  const [log, setLog] = useState({ lines: [] });
+  const status = [...(object.status?.containerStatuses ?? []), ...(object.status?.initContainerStatuses ?? [])].find(each => each.name === container);
+  useKeys({ '/': () => field.current.select() });
+  useTask(async signal => {
+    let kept = [];
+    let timer;
+    const draw = () => {
+      timer = undefined;
+      if (!signal.aborted) setLog({ lines: kept });
+    };
+    try {
+      const query = { container, ...options, follow: !options.previous, tailLines: KEPT_LINES };
+      const response = await request(`${pathOfObject(kind, object)}/log`, { query, accept: '*/*', signal });
+      setLog({ lines: kept });
+      for await (const batch of lines(response)) {
+        kept = kept.concat(batch.map(withoutEscapes)).slice(-KEPT_LINES);
+        timer ??= setTimeout(draw, DRAW_EVERY);
+      }
+    } catch (error) {
+      clearTimeout(timer);
+      if (!signal.aborted) setLog({ lines: kept, error });
+    }
+  }, [container, options, status?.restartCount, Boolean(status?.state?.running)]);
+  const option = name => html`<label class="check">
+    <input type="checkbox" checked=${options[name]} onChange=${() => setOptions({ ...options, [name]: !options[name] })} />${t.logs[name]}</label>`;
+  return html`<div class="tools bar">${choice}
+      <input ref=${field} type="search" aria-label=${t.logs.filter} placeholder=${t.logs.filter} onInput=${event => setFilter(event.target.value.toLowerCase())} />
+      ${option('previous')}${option('timestamps')}
+    </div>
+    ${at && html`<${Quiet}>${t.time.presentOnly}<//>`}
+    <${Problem} error=${log.error} />
+    <${Output} label=${t.object.tabs.logs} text=${log.lines.filter(line => line.toLowerCase().includes(filter)).join('\n')} />`;
+}

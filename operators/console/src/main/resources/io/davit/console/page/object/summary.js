@@ -1,0 +1,145 @@
+// An object at a glance, and why it is as it is.
+import { html, useState } from '../ui.js';
+import { url } from '../api/client.js';
+import { useClock } from '../api/time.js';
+import { isMap } from '../model/changes.js';
+import { age, clock, itemsOf, quantity, selectorText, toneOf, toneOfCondition } from '../model/format.js';
+import { Badge, Card, Facts, Quiet, Reference, SimpleTable } from '../parts/basics.js';
+import { Usage } from '../parts/chart.js';
+import { Explanation } from '../parts/explanation.js';
+import { link } from '../route.js';
+import { t } from '../texts.js';
+import { Autoscaler } from './autoscaler.js';
+import { BackupProof, BackupRuns } from './backups.js';
+import { Reconciles } from './reconciles.js';
+import { Pods, Rollout } from './workload.js';
+
+const LONGEST_ANNOTATION = 200;
+const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
+
+function Pairs({ pairs }) {
+  const cut = value => (value.length > LONGEST_ANNOTATION ? `${value.slice(0, LONGEST_ANNOTATION)}…` : value);
+  return html`<ul class="chips">${Object.entries(pairs).map(([key, value]) => html`<li>${key}=${key === LAST_APPLIED ? '…' : cut(value)}</li>`)}</ul>`;
+}
+
+function Metadata({ object: { apiVersion, kind, metadata } }) {
+  const now = useClock();
+  const owners = metadata.ownerReferences?.map(owner => html`<div><${Reference} to=${owner} namespace=${metadata.namespace} /></div>`);
+  return html`<${Card} title=${t.summary.metadata}><${Facts} facts=${[
+    [t.summary.kind, `${kind} (${apiVersion})`],
+    [t.summary.created, t.summary.ago(clock(metadata.creationTimestamp), age(Date.parse(metadata.creationTimestamp), now))],
+    [t.summary.revision, metadata.resourceVersion],
+    [t.summary.owners, owners],
+    [t.summary.finalizers, metadata.finalizers?.join(', ')],
+    [t.summary.labels, metadata.labels && html`<${Pairs} pairs=${metadata.labels} />`],
+    [t.summary.annotations, metadata.annotations && html`<${Pairs} pairs=${metadata.annotations} />`],
+  ]} /><//>`;
+}
+
+function Conditions({ object }) {
+  const rows = itemsOf(object.status?.conditions).map(each => [
+    each.type,
+    html`<${Badge} tone=${toneOfCondition(each)}>${each.status}<//>`,
+    html`${each.reason} <span class="quiet message">${each.message}</span>`,
+  ]);
+  return rows.length > 0 && html`<${Card} title=${t.summary.conditions}>
+    <${SimpleTable} label=${t.summary.conditions} columns=${t.summary.conditionColumns} rows=${rows} /><//>`;
+}
+
+function Why({ title = t.why.title, topic, object: { metadata }, at, ...more }) {
+  return html`<${Card} title=${title} wide>${at
+    ? html`<${Quiet}>${t.why.past}<//>`
+    : html`<${Explanation} topic=${topic} query=${{ namespace: metadata.namespace, name: metadata.name }} version=${metadata.resourceVersion} ...${more} />`}<//>`;
+}
+
+function Containers({ object: { spec, status = {} } }) {
+  const statuses = [...(status.initContainerStatuses ?? []), ...(status.containerStatuses ?? [])];
+  const row = ({ name, image }) => {
+    const { state = {}, lastState = {}, restartCount } = statuses.find(each => each.name === name) ?? {};
+    const word = state.running ? 'Running' : (state.waiting ?? state.terminated)?.reason ?? 'Pending';
+    const last = state.terminated ?? lastState.terminated;
+    return [name, image, html`<${Badge} tone=${toneOf(word)}>${word}<//>`, restartCount, last && t.summary.lastEnd(last.reason, last.exitCode, clock(last.finishedAt))];
+  };
+  return html`<${Card} title=${t.summary.containers} wide>
+    <${SimpleTable} label=${t.summary.containers} columns=${t.summary.containerColumns} rows=${[...(spec.initContainers ?? []), ...spec.containers].map(row)} /><//>`;
+}
+
+/** The scheduler's view is asked for only on request: it reads all pods and nodes. */
+function Placement({ object: { metadata: { namespace, name }, spec }, at }) {
+  const [open, setOpen] = useState(false);
+  return html`<${Card} title=${t.why.placement} wide>
+    <div class="tools"><${Reference} to=${{ kind: 'Node', name: spec.nodeName }} />
+      ${!at && html`<button class="link" aria-expanded=${open} onClick=${() => setOpen(!open)}>${t.why.thisNode}</button>
+        <a href=${link(['connection'], { ns: namespace, from: name })}>${t.why.connectFrom}</a>`}</div>
+    ${open && !at && html`<${Explanation} topic="schedule" query=${{ namespace, name }} />`}
+  <//>`;
+}
+
+function Data({ object: { data = {} } }) {
+  return html`<${Card} title=${t.summary.data} wide>
+    <${Facts} facts=${Object.entries(data).map(([key, value]) => [key, html`<code class="message">${value}</code>`])} /><//>`;
+}
+
+const limitsOf = (label, amount) => Object.fromEntries(['cpu', 'memory'].map(name => [name, { label, value: amount(name) }]));
+
+function ofPod(props) {
+  const { metadata, spec } = props.object;
+  const requests = limitsOf(t.usage.request, name => spec.containers.reduce((sum, each) => sum + quantity(each.resources?.requests?.[name]), 0));
+  return html`<${Why} topic="pod" folded ...${props} />
+    ${!spec.nodeName && html`<${Why} title=${t.why.scheduling} topic="schedule" ...${props} />`}
+    <${Containers} ...${props} />
+    <${Usage} path=${`namespaces/${metadata.namespace}/pods/${metadata.name}`} limits=${requests} />
+    ${spec.nodeName && html`<${Placement} ...${props} />`}`;
+}
+
+function ofNode(props) {
+  const { metadata, status } = props.object;
+  return html`<${Why} topic="node" folded ...${props} />
+    <${Usage} path=${`nodes/${metadata.name}`} limits=${limitsOf(t.usage.allocatable, name => quantity(status?.allocatable?.[name]))} />
+    <${Pods} at=${props.at} fieldSelector=${`spec.nodeName=${metadata.name}`} />`;
+}
+
+function ofSelectingPods({ object: { metadata: { namespace }, spec }, at }) {
+  const labelSelector = isMap(spec?.selector) && selectorText(spec.selector);
+  return labelSelector && html`<${Pods} at=${at} namespace=${namespace} labelSelector=${labelSelector} />
+    <${Usage} path=${url(`namespaces/${namespace}/pods`, { labelSelector })} />`;
+}
+
+function ofService(props) {
+  const { metadata: { namespace, name }, spec } = props.object;
+  const explain = port => link(['connection'], { ns: namespace, to: `${name}:${port.port}`, protocol: port.protocol });
+  const rows = (spec.ports ?? []).map(port => [
+    `${spec.clusterIP}:${port.port}/${port.protocol}`, port.targetPort, html`<a href=${explain(port)}>${t.why.connectTo}</a>`,
+  ]);
+  return html`${rows.length > 0 && html`<${Card} title=${t.summary.ports} wide><${SimpleTable} label=${t.summary.ports} columns=${t.summary.portColumns} rows=${rows} /><//>`}
+    ${ofSelectingPods(props)}`;
+}
+
+const withRollout = props => html`<${Rollout} ...${props} />${ofSelectingPods(props)}`;
+
+const CARDS = new Map(Object.entries({
+  pods: ofPod,
+  nodes: ofNode,
+  services: ofService,
+  configmaps: props => html`<${Data} ...${props} />`,
+  persistentvolumeclaims: props => html`<${Why} topic="claim" folded ...${props} />`,
+  'deployments.apps': withRollout,
+  'statefulsets.apps': withRollout,
+  'daemonsets.apps': withRollout,
+  'replicasets.apps': ofSelectingPods,
+  'jobs.batch': ofSelectingPods,
+  'horizontalpodautoscalers.autoscaling': props => html`<${Autoscaler} ...${props} /><${Why} topic="autoscaler" every=${15_000} ...${props} />`,
+  'backups.davit.io': props => html`<${BackupRuns} namespace=${props.namespace} backup=${props.name} at=${props.at} />`,
+  'backupruns.davit.io': props => html`<${BackupProof} run=${props.object} />`,
+}));
+
+export function Summary(props) {
+  const { kind, object } = props;
+  const mayHaveOperator = (kind.group.includes('.') && !kind.group.endsWith('.k8s.io')) || object.metadata.annotations?.['davit.io/explain'];
+  return html`<div class="cards">
+    ${CARDS.get(kind.id)?.(props)}
+    ${mayHaveOperator && html`<${Reconciles} ...${props} />`}
+    <${Conditions} object=${object} />
+    <${Metadata} object=${object} />
+  </div>`;
+}

@@ -1,0 +1,55 @@
+// The progress of a rollout, and the pods of a workload.
+import { html } from '../ui.js';
+import { kindById } from '../api/kinds.js';
+import { useTable } from '../api/live.js';
+import { useClock } from '../api/time.js';
+import { age } from '../model/format.js';
+import { Card, Problem, Quiet, SimpleTable } from '../parts/basics.js';
+import { cellOf } from '../parts/table.js';
+import { objectLink } from '../route.js';
+import { t } from '../texts.js';
+
+const MOST_PODS = 50;
+
+function countsOf({ kind, spec, status = {} }) {
+  if (kind === 'DaemonSet') {
+    return { wanted: status.desiredNumberScheduled ?? 0, all: status.currentNumberScheduled ?? 0, updated: status.updatedNumberScheduled ?? 0, available: status.numberAvailable ?? 0 };
+  }
+  return { wanted: spec.replicas, all: status.replicas ?? 0, updated: status.updatedReplicas ?? 0, available: status.availableReplicas ?? 0 };
+}
+
+/** By the rules of `kubectl rollout status`. */
+function progressOf(object, { wanted, all, updated, available }) {
+  if (object.spec.paused) return t.rollout.paused;
+  if ((object.status?.observedGeneration ?? 0) < object.metadata.generation) return t.rollout.unseen;
+  if (object.status.conditions?.some(each => each.reason === 'ProgressDeadlineExceeded')) return t.rollout.stalled;
+  if (updated < wanted) return t.rollout.updating(updated, wanted);
+  if (all > updated) return t.rollout.removing(all - updated);
+  return available < updated ? t.rollout.starting(available, updated) : t.rollout.complete;
+}
+
+export function Rollout({ object }) {
+  const counts = countsOf(object);
+  const bar = name => html`<label class="meter"><span>${t.rollout[name]}</span>
+    <progress max=${counts.wanted || 1} value=${counts[name]} /><span>${counts[name]}/${counts.wanted}</span></label>`;
+  return html`<${Card} title=${t.rollout.title} wide tools=${html`<code>${object.spec.template.spec.containers.map(each => each.image).join(', ')}</code>`}>
+    <p class="verdict" role="status">${progressOf(object, counts)}</p>
+    <div class="charts">${bar('updated')}${bar('available')}</div>
+  <//>`;
+}
+
+export function Pods(options) {
+  const { columns, rows, loading, error } = useTable(kindById('pods'), options);
+  const now = useClock();
+  const shown = columns.map((column, index) => ({ ...column, index })).filter(column => !column.priority || column.name === 'Node');
+  const cell = row => column => {
+    if (column.index === 0) return html`<a href=${objectLink('pods', row.namespace, row.name)}>${row.name}</a>`;
+    return column.name === 'Age' ? age(row.created, now) : cellOf(column, row.cells[column.index]);
+  };
+  const newestFirst = rows.toSorted((one, other) => other.created - one.created || one.key.localeCompare(other.key));
+  return html`<${Card} title=${t.rollout.pods} wide><${Problem} error=${error} />
+    <${SimpleTable} label=${t.rollout.pods} columns=${shown.map(column => column.name)} empty=${loading ? t.loading : t.rollout.noPods}
+      rows=${newestFirst.slice(0, MOST_PODS).map(row => shown.map(cell(row)))} />
+    ${rows.length > MOST_PODS && html`<${Quiet}>${t.more(rows.length - MOST_PODS)}<//>`}
+  <//>`;
+}

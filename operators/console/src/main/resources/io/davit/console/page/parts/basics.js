@@ -1,0 +1,95 @@
+// Small parts of all views.
+import { html, shared, useEffect, useLayoutEffect, useRef } from '../ui.js';
+import { kindOf } from '../api/kinds.js';
+import { adjust, objectLink, route } from '../route.js';
+import { t } from '../texts.js';
+
+/** The heading of a view, which also names the browser's tab. */
+export function Heading({ title, above, note, children }) {
+  useEffect(() => {
+    document.title = t.pageTitle(title);
+  }, [title]);
+  return html`<div class="heading">
+    <div>${above && html`<p class="above">${above}</p>`}<h1>${title}</h1>${note && html`<span class="note">${note}</span>`}</div>
+    <div class="tools">${children}</div>
+  </div>`;
+}
+
+export function Card({ title, tools, wide, children }) {
+  return html`<section class="card ${wide ? 'wide' : ''}"><div class="card-head"><h2>${title}</h2>${tools}</div>${children}</section>`;
+}
+
+export function Problem({ error }) {
+  if (!error) return null;
+  if (error.code === 410 && route.get().at) {
+    return html`<p class="problem" role="alert">${t.time.expired} <button onClick=${() => adjust({ at: undefined })}>${t.time.now}</button></p>`;
+  }
+  return html`<p class="problem" role="alert">${error.message}</p>`;
+}
+
+/** What `show` makes of a result of useAsync, once it is there. */
+export function Loaded({ state, show }) {
+  if (state.error) return html`<${Problem} error=${state.error} />`;
+  return state.value === undefined ? html`<${Quiet}>${t.loading}<//>` : show(state.value);
+}
+
+export const Quiet = ({ children }) => html`<p class="quiet">${children}</p>`;
+
+export const Badge = ({ tone, children }) => html`<span class="badge ${tone}">${children}</span>`;
+
+export const Preformatted = ({ label, children }) => html`<pre class="text" tabindex="0" role="group" aria-label=${label}>${children}</pre>`;
+
+/** A short table; `rows` are arrays of cells. */
+export function SimpleTable({ label, columns, rows, empty }) {
+  if (!rows.length) return html`<${Quiet}>${empty}<//>`;
+  return html`<div class="scroll" tabindex="0" role="group" aria-label=${label}><table class="simple">
+    <thead><tr>${columns.map(name => html`<th scope="col">${name}</th>`)}</tr></thead>
+    <tbody>${rows.map(cells => html`<tr>${cells.map(cell => html`<td>${cell}</td>`)}</tr>`)}</tbody>
+  </table></div>`;
+}
+
+/** Pairs of a name and a value; those without a value are left out. */
+export function Facts({ facts }) {
+  return html`<dl class="facts">${facts.filter(([, value]) => value || value === 0).map(([name, value]) => html`<dt>${name}</dt><dd>${value}</dd>`)}</dl>`;
+}
+
+/** A link to what an object reference names. */
+export function Reference({ to, namespace = to.namespace }) {
+  const kind = kindOf(to);
+  const text = `${to.kind} ${to.name}`;
+  return kind ? html`<a href=${objectLink(kind.id, kind.namespaced && namespace, to.name)}>${text}</a>` : text;
+}
+
+/** A modal dialog. The browser keeps the focus in it; it goes back to where it was afterwards. */
+export function Dialog({ title, onClose, wide, children }) {
+  const element = useRef();
+  useLayoutEffect(() => {
+    const dialog = element.current;
+    dialog.showModal();
+    dialog.querySelector('[data-focus]')?.focus();
+    return () => dialog.close();
+  }, []);
+  const cancel = event => {
+    event.preventDefault();
+    onClose();
+  };
+  return html`<dialog ref=${element} class=${wide ? 'wide' : ''} aria-labelledby="dialog-title" onCancel=${cancel}>
+    <div class="card-head"><h2 id="dialog-title">${title}</h2><button class="plain" aria-label=${t.close} onClick=${onClose}>✕</button></div>
+    ${children}
+  </dialog>`;
+}
+
+const notice = shared('');
+let noticeTimer;
+
+/** Says for a few seconds that something is done. */
+export function notify(text) {
+  notice.set(text);
+  clearTimeout(noticeTimer);
+  noticeTimer = setTimeout(() => notice.set(''), 4000);
+}
+
+export function Notice() {
+  const text = notice.use();
+  return html`<div role="status" class="notice">${text && html`<p>${text}</p>`}</div>`;
+}

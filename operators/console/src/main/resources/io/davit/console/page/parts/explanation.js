@@ -1,0 +1,17 @@
+// What `davit explain` says: its first sentence, and the rest below it.
+import { html, useAsync } from '../ui.js';
+import { ask } from '../api/client.js';
+import { t } from '../texts.js';
+import { Loaded, Preformatted } from './basics.js';
+
+/** Asks again when `version` changes. With `folded`, details are shown on request. */
+export function Explanation({ topic, query, version, folded, every }) {
+  const answer = useAsync(signal => ask(topic, query, signal), [topic, JSON.stringify(query), version], every);
+  const show = ({ text }) => {
+    const [sentence, ...rest] = text.trim().split('\n');
+    const details = html`<${Preformatted} label=${t.why.details}>${rest.join('\n').replace(/^\n+/, '')}<//>`;
+    return html`<p class="verdict">${sentence}</p>
+      ${rest.length > 0 && (folded ? html`<details><summary>${t.why.details}</summary>${details}</details>` : details)}`;
+  };
+  return html`<${Loaded} state=${answer} show=${show} />`;
+}

@@ -1,0 +1,54 @@
+// The prompt of ":", as in k9s: a kind by any of its names, with a namespace after it; a view; or a search.
+import { html, submit, useState } from '../ui.js';
+import { kinds, titleOf } from '../api/kinds.js';
+import { go, link } from '../route.js';
+import { t } from '../texts.js';
+import { Dialog } from './basics.js';
+import { viewNames } from './sidebar.js';
+
+const MOST = 8;
+
+function choicesFor(text) {
+  const [word = '', namespace] = text.trim().toLowerCase().split(/\s+/);
+  const params = namespace ? { ns: namespace === 'all' ? '' : namespace } : {};
+  const rank = names => [name => name === word, name => name.startsWith(word), name => name.includes(word)].findIndex(test => names.some(test));
+  const views = viewNames().map(name => ({ text: t.views[name], target: link([name], params), rank: rank([name, t.views[name].toLowerCase()]) }));
+  const lists = kinds.get().map(kind => ({
+    text: titleOf(kind),
+    note: [...kind.shortNames, kind.group].filter(Boolean).join(' · '),
+    target: link(['list', kind.id], params),
+    rank: rank([kind.plural, kind.kind.toLowerCase(), kind.id, ...kind.shortNames]),
+  }));
+  const found = [...views, ...lists].filter(choice => choice.rank >= 0).sort((one, other) => one.rank - other.rank).slice(0, MOST);
+  return word ? [...found, { text: t.palette.search(text.trim()), target: link(['search'], { q: text.trim() }) }] : found;
+}
+
+export function Palette({ onClose }) {
+  const [text, setText] = useState('');
+  const [active, setActive] = useState(0);
+  const choices = choicesFor(text);
+  const choose = choice => {
+    onClose();
+    go(choice.target);
+  };
+  const move = event => {
+    const by = { ArrowDown: 1, ArrowUp: choices.length - 1 }[event.key];
+    if (!by) return;
+    event.preventDefault();
+    setActive((active + by) % choices.length);
+  };
+  const type = event => {
+    setText(event.target.value);
+    setActive(0);
+  };
+  return html`<${Dialog} title=${t.palette.title} onClose=${onClose}>
+    <form class="palette" onSubmit=${submit(({ typed }) => choose(choicesFor(typed)[active]))}>
+      <input data-focus name="typed" role="combobox" aria-expanded="true" aria-controls="choices" aria-activedescendant="choice-${active}" autocomplete="off"
+        autocapitalize="off" spellcheck=${false} aria-label=${t.palette.title} placeholder=${t.palette.hint} onInput=${type} onKeyDown=${move} />
+      <ul id="choices" class="choices" role="listbox" aria-label=${t.palette.choices}>
+        ${choices.map((choice, at) => html`<li id="choice-${at}" role="option" aria-selected=${at === active} onClick=${() => choose(choice)}>
+          ${choice.text}<span class="quiet">${choice.note}</span></li>`)}
+      </ul>
+    </form>
+  <//>`;
+}

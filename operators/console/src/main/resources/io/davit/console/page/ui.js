@@ -1,0 +1,111 @@
+// Preact with tagged templates, and the hooks that all views use.
+import { h } from './lib/preact.js';
+import { useEffect, useRef, useState } from './lib/hooks.js';
+import htm from './lib/htm.js';
+
+export { render } from './lib/preact.js';
+export { useEffect, useErrorBoundary, useLayoutEffect, useMemo, useRef, useState } from './lib/hooks.js';
+
+/** A JSON object where a string was expected is shown as text, and never taken for an element. Only elements have no constructor. */
+function asText(child) {
+  if (Array.isArray(child)) return child.map(asText);
+  return child !== null && typeof child === 'object' && child.constructor !== undefined ? JSON.stringify(child) : child;
+}
+
+export const html = htm.bind((type, props, ...children) => h(type, props, ...children.map(asText)));
+
+/** Resolves after a time, or as soon as the signal aborts. */
+export function pause(millis, signal) {
+  return new Promise(resolve => {
+    const done = () => {
+      clearTimeout(timer);
+      signal.removeEventListener('abort', done);
+      resolve();
+    };
+    const timer = setTimeout(done, millis);
+    signal.addEventListener('abort', done);
+  });
+}
+
+/** An effect that is given a signal, which aborts when the effect is over. */
+export function useTask(task, dependencies) {
+  useEffect(() => {
+    const control = new AbortController();
+    task(control.signal);
+    return () => control.abort();
+  }, dependencies);
+}
+
+/** The result of `load`, again every `every` milliseconds if that is given. The last value stays until the next one is there. */
+export function useAsync(load, dependencies, every = 0) {
+  const [state, setState] = useState({ loading: true });
+  const latest = useRef();
+  latest.current = load;
+  useTask(async signal => {
+    setState(before => (before.loading ? before : { value: before.value, loading: true }));
+    let first = true;
+    do {
+      if (first || !document.hidden) {
+        const next = await latest.current(signal).then(value => ({ value }), error => ({ error }));
+        if (signal.aborted) return;
+        setState(next);
+      }
+      first = false;
+      if (every) await pause(every, signal);
+    } while (every && !signal.aborted);
+  }, [...dependencies, every]);
+  return state;
+}
+
+/** An action of the user: `run` starts it, `busy` and `error` tell how it goes. */
+export function useAction() {
+  const [state, setState] = useState({});
+  const run = async action => {
+    setState({ busy: true });
+    try {
+      await action();
+      setState({});
+    } catch (error) {
+      setState({ error });
+    }
+  };
+  return { ...state, run };
+}
+
+/** A value outside of the components, which they follow with `use()`. */
+export function shared(value) {
+  const listeners = new Set();
+  return {
+    get: () => value,
+    set(next) {
+      value = next;
+      listeners.forEach(listener => listener());
+    },
+    use() {
+      const [, redraw] = useState();
+      const drawn = value;
+      useEffect(() => {
+        const listener = () => redraw({});
+        listeners.add(listener);
+        if (drawn !== value) listener();
+        return () => listeners.delete(listener);
+      }, []);
+      return value;
+    },
+  };
+}
+
+/** The current time, renewed at an interval. */
+export function useNow(every = 1000) {
+  const [, redraw] = useState();
+  useEffect(() => {
+    const timer = setInterval(() => redraw({}), every);
+    return () => clearInterval(timer);
+  }, [every]);
+  return Date.now();
+}
+
+export const submit = action => event => {
+  event.preventDefault();
+  action(Object.fromEntries(new FormData(event.currentTarget)));
+};

@@ -1,0 +1,62 @@
+// One object, in tabs.
+import { html, useState } from '../ui.js';
+import { titleOf } from '../api/kinds.js';
+import { useObject } from '../api/live.js';
+import { hasHistory, useChanges } from '../api/time.js';
+import { useKeys } from '../keys.js';
+import { ActionDialog, actionKeys, actionsOf } from '../object/actions.js';
+import { Editor } from '../object/editor.js';
+import { Events } from '../object/events.js';
+import { Graph } from '../object/graph.js';
+import { Logs } from '../object/logs.js';
+import { Restore } from '../object/review.js';
+import { Shell } from '../object/shell.js';
+import { Summary } from '../object/summary.js';
+import { Tree } from '../object/tree.js';
+import { Badge, Heading, Problem, Quiet } from '../parts/basics.js';
+import { Changes, PeopleOnly } from '../parts/changes.js';
+import { go, link, objectLink } from '../route.js';
+import { t } from '../texts.js';
+
+/** All kept revisions, also those after the moment that is shown. */
+function History({ kind, namespace, name }) {
+  const [people, setPeople] = useState(false);
+  const changes = useChanges({ resource: kind.id, namespace, name, people });
+  return html`<div class="card"><${PeopleOnly} on=${people} onChange=${setPeople} /><${Changes} changes=${changes} empty=${t.object.noHistory} /></div>`;
+}
+
+const TABS = { summary: Summary, tree: Tree, yaml: Editor, events: Events, graph: Graph, history: History, logs: Logs, shell: Shell };
+
+function tabsOf(kind) {
+  return ['summary', 'tree', 'yaml', 'events', 'graph', ...(hasHistory() ? ['history'] : []), ...(kind.id === 'pods' ? ['logs', 'shell'] : [])];
+}
+
+export default function ObjectView({ kind, parts: [, , scope = '', name = '', wanted], params, at }) {
+  const namespace = scope === '-' ? '' : scope;
+  const { object, at: objectAt, loading, error } = useObject(kind, namespace, name, at);
+  const [action, setAction] = useState();
+  const tabs = tabsOf(kind);
+  const tab = tabs.includes(wanted) ? wanted : 'summary';
+  const tabLink = (other, more) => objectLink(kind.id, namespace, name, other, more);
+  useKeys({ ...actionKeys(kind, at, { show: (other, more) => go(tabLink(other, more)), act: other => object && setAction(other) }), Escape: () => go(link(['list', kind.id])) });
+  const above = html`<a href=${link(['list', kind.id])}>${titleOf(kind)}</a>${namespace && html` / <a href=${link(['list', kind.id], { ns: namespace })}>${namespace}</a>`}`;
+  const isMissing = !object && !loading && !error;
+  const close = () => setAction();
+  return html`
+    <${Heading} title=${name} above=${above} note=${object?.metadata?.deletionTimestamp && html`<${Badge} tone="busy">${t.object.terminating}<//>`}>
+      ${object && !at && actionsOf(kind).map(each => html`<button class=${each === 'delete' ? 'danger' : ''} onClick=${() => setAction(each)}>${t.actions[each].button}</button>`)}
+      ${object && at && kind.verbs.includes('patch') && html`<button class="primary" disabled=${objectAt !== at} onClick=${() => setAction('restore')}>${t.review.restore}</button>`}
+    <//>
+    <${Problem} error=${error} />
+    ${isMissing && html`<p class="verdict">${at ? t.object.missingThen(kind.kind) : t.object.missing(kind.kind)}</p>
+      ${hasHistory() && html`<${History} kind=${kind} namespace=${namespace} name=${name} />`}`}
+    ${loading && html`<${Quiet}>${t.loading}<//>`}
+    ${object && html`
+      <nav class="tabs" aria-label=${t.object.tabsLabel}>
+        ${tabs.map(each => html`<a href=${tabLink(each)} aria-current=${each === tab ? 'page' : undefined}>${t.object.tabs[each]}</a>`)}
+      </nav>
+      <${TABS[tab]} key=${tab} kind=${kind} object=${object} namespace=${namespace} name=${name} at=${objectAt} focus=${params.edit} />`}
+    ${action === 'restore'
+      ? object && html`<${Restore} kind=${kind} past=${object} onClose=${close} />`
+      : action && object && html`<${ActionDialog} kind=${kind} action=${action} namespace=${namespace} name=${name} uid=${object.metadata.uid} onClose=${close} />`}`;
+}

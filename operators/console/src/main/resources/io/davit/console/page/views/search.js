@@ -1,0 +1,57 @@
+// A search over the names, labels and annotations of all kinds.
+import { html, submit, useState, useTask } from '../ui.js';
+import { METADATA, eachAtOnce, pages } from '../api/client.js';
+import { pathOf, storedKinds } from '../api/kinds.js';
+import { Heading, Quiet, SimpleTable } from '../parts/basics.js';
+import { adjust, objectLink } from '../route.js';
+import { t } from '../texts.js';
+
+const MOST = 300;
+
+/** It repeats the whole object, with the values of a Secret. */
+const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
+
+/** The labels and annotations that match; undefined unless each word is found somewhere. */
+function match(kind, { name, namespace = '', labels = {}, annotations = {} }, words) {
+  const title = `${kind.kind} ${namespace}/${name}`.toLowerCase();
+  const pairs = [...Object.entries(labels), ...Object.entries(annotations)].filter(([key]) => key !== LAST_APPLIED).map(pair => pair.join('='));
+  const found = words.filter(word => !title.includes(word)).map(word => pairs.find(pair => pair.toLowerCase().includes(word)));
+  return found.includes(undefined) ? undefined : [...new Set(found)].map(pair => pair.slice(0, 120)).join(', ');
+}
+
+async function search(text, namespace, at, signal, show) {
+  const words = text.toLowerCase().split(/\s+/).filter(Boolean);
+  const hits = [];
+  const skipped = [];
+  const kinds = words.length ? storedKinds().filter(kind => kind.namespaced || !namespace) : [];
+  await eachAtOnce(kinds, async kind => {
+    try {
+      for await (const page of pages(pathOf(kind, namespace), { at, accept: METADATA, signal })) {
+        if (hits.length > MOST) return;
+        for (const { metadata } of page.items ?? []) {
+          const where = match(kind, metadata, words);
+          if (where !== undefined) hits.push({ kind, namespace: metadata.namespace, name: metadata.name, where });
+        }
+        show({ hits, skipped, busy: true });
+      }
+    } catch {
+      skipped.push(kind);
+    }
+  });
+  if (!signal.aborted) show({ hits, skipped });
+}
+
+export default function Search({ namespace, at, params: { q = '' } }) {
+  const [{ hits, skipped, busy }, setState] = useState({ hits: [], skipped: [], busy: true });
+  useTask(signal => search(q, namespace, at, signal, setState), [q, at]);
+  const rows = hits.slice(0, MOST).sort((one, other) => Boolean(one.where) - Boolean(other.where) || one.name.localeCompare(other.name))
+    .map(hit => [html`<a href=${objectLink(hit.kind.id, hit.namespace, hit.name)}>${hit.name}</a>`, hit.kind.kind, hit.namespace, hit.where]);
+  return html`<${Heading} title=${t.views.search} note=${namespace || t.allNamespaces}>
+      <form role="search" onSubmit=${submit(adjust)}><input type="search" name="q" key=${q} aria-label=${t.views.search} defaultValue=${q} /></form>
+    <//>
+    <div class="card">
+      <p role="status" class="quiet">${busy ? t.search.busy : t.search.found(Math.min(hits.length, MOST), hits.length > MOST)}</p>
+      ${rows.length > 0 && html`<${SimpleTable} label=${t.views.search} columns=${t.search.columns} rows=${rows} />`}
+      ${skipped.length > 0 && html`<${Quiet}>${t.search.skipped(skipped.length)}<//>`}
+    </div>`;
+}

@@ -1,0 +1,264 @@
+package io.davit.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.davit.apiserver.DavitServer;
+import io.davit.apiserver.DavitServerOptions;
+import io.davit.apiserver.security.Identity;
+import io.davit.model.json.Json;
+import io.davit.pki.ClientTls;
+import io.davit.pki.HostNames;
+import io.davit.pki.Keyring;
+import io.davit.registry.request.Caller;
+import io.davit.storage.Store;
+import io.davit.storage.memory.MemoryStore;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Signing in, and what a session and another site may do, over HTTP. */
+@SuppressWarnings("NullAway.Init")
+class ConsoleTest {
+
+    private static final String MAPS = "/api/v1/namespaces/default/configmaps";
+    private static final String ASK = "/console/ask/who";
+    private static final String SESSION = "/console/session";
+    private static final Set<String> TOKENS = ConcurrentHashMap.newKeySet();
+
+    private static Store store;
+    private static Keyring keyring;
+    private static DavitServer server;
+    private static HttpClient browser;
+    private static HttpClient administrator;
+
+    @BeforeAll
+    static void start() {
+        keyring = Keyring.inMemory(HostNames.ofApiServer("10.0.0.1"), Clock.systemUTC());
+        store = MemoryStore.create();
+        DavitServerOptions options = DavitServerOptions.of(store, keyring)
+                .withAuthenticators(
+                        List.of(shown -> TOKENS.contains(shown.token()) ? Identity.of(Caller.of("jane")) : null));
+        server = DavitServer.start(Console.addTo(
+                options,
+                (_, _, visitor) -> Json.object().put("user", visitor.caller().name())));
+        browser = HttpClient.newBuilder()
+                .sslContext(ClientTls.trusting(List.of(keyring.authority()), null))
+                .build();
+        administrator = HttpClient.newBuilder()
+                .sslContext(ClientTls.trusting(List.of(keyring.authority()), keyring.administrator()))
+                .build();
+    }
+
+    @AfterAll
+    static void stop() {
+        browser.close();
+        administrator.close();
+        server.close();
+        store.close();
+    }
+
+    @Test
+    void servesThePageToEverybodyUnderAStrictPolicy() {
+        HttpResponse<String> page = send(browser, "GET", "/console/");
+
+        assertThat(page.body()).contains("<script type=\"module\" src=\"main.js\">");
+        assertThat(header(page, "Content-Security-Policy"))
+                .contains("default-src 'none'", "script-src 'self';", "frame-ancestors 'none'")
+                .doesNotContain("unsafe");
+        assertThat(send(browser, "GET", "/console/", "If-None-Match", header(page, "ETag"))
+                        .statusCode())
+                .isEqualTo(304);
+        assertThat(header(send(browser, "GET", "/console"), "Location")).isEqualTo("/console/");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"none.js", "../libraries.lock", "%2e%2e/Routes.class", "lib/none.js", "views/", "a%00.js"})
+    void servesNoOtherFiles(String name) {
+        assertThat(send(browser, "GET", "/console/" + name).statusCode()).isEqualTo(404);
+    }
+
+    @Test
+    void aCodeSignsInOnceAsTheOwnerOfTheCertificate() {
+        String code = code();
+
+        HttpResponse<String> signedIn = withCode(code.toLowerCase(Locale.ROOT).replace("-", ""));
+
+        assertThat(header(signedIn, "Set-Cookie"))
+                .startsWith("__Host-")
+                .contains("HttpOnly", "SameSite=Strict", "Secure");
+        assertThat(send(browser, "GET", MAPS, session(signedIn)).statusCode()).isEqualTo(200);
+        assertThat(send(browser, "GET", ASK, session(signedIn)).body()).contains("kubernetes-admin");
+        assertThat(withCode(code).statusCode()).isEqualTo(401);
+    }
+
+    @Test
+    void nobodyUnknownGetsACodeASessionOrAnAnswer() {
+        assertThat(send(browser, "POST", Console.CODE_PATH).statusCode()).isEqualTo(401);
+        assertThat(send(browser, "POST", SESSION).statusCode()).isEqualTo(401);
+        assertThat(send(browser, "POST", SESSION, "Authorization", "Bearer wrong")
+                        .statusCode())
+                .isEqualTo(401);
+        assertThat(send(browser, "GET", ASK).statusCode()).isEqualTo(401);
+    }
+
+    @Test
+    void neitherHalfOfASessionIsEnough() {
+        String[] session = session(withCode(code()));
+
+        assertThat(send(browser, "GET", MAPS, session[0], session[1]).body()).contains("system:anonymous");
+        assertThat(send(browser, "GET", MAPS, session[2], session[3]).statusCode())
+                .isEqualTo(401);
+    }
+
+    @Test
+    void aSessionCannotBeginAnother() {
+        String[] session = session(withCode(code()));
+        String secret = "davit-console." + session[1].split("=")[1] + "." + session[3];
+
+        assertThat(send(browser, "POST", Console.CODE_PATH, session).statusCode())
+                .isEqualTo(401);
+        assertThat(send(browser, "POST", SESSION, "Authorization", "Bearer " + secret)
+                        .statusCode())
+                .isEqualTo(401);
+    }
+
+    @Test
+    void aSessionHasTheRightsOfItsTokenAndEndsWithIt() {
+        TOKENS.add("janes");
+        String[] session = session(send(browser, "POST", SESSION, "Authorization", "Bearer janes"));
+        assertThat(send(browser, "GET", MAPS, session).body()).contains("User \\\"jane\\\" cannot list");
+
+        TOKENS.remove("janes");
+
+        assertThat(send(browser, "GET", MAPS, session).statusCode()).isEqualTo(401);
+        assertThat(send(browser, "GET", ASK, session).statusCode()).isEqualTo(401);
+        assertThat(send(browser, "GET", SESSION, session).body()).contains("\"signedIn\":false");
+    }
+
+    @Test
+    void signingOutEndsTheSession() {
+        String[] session = session(withCode(code()));
+
+        assertThat(header(send(browser, "DELETE", SESSION, session), "Set-Cookie"))
+                .contains("Max-Age=0");
+
+        assertThat(send(browser, "GET", MAPS, session).statusCode()).isEqualTo(401);
+    }
+
+    @Test
+    void otherSitesCannotUseTheCertificateOfABrowser() {
+        String mozilla = "Mozilla/5.0";
+        String own = server.url().toString();
+
+        assertThat(List.of(
+                        send(administrator, "POST", MAPS, "Sec-Fetch-Site", "cross-site", "Sec-Fetch-Dest", "document"),
+                        send(administrator, "POST", Console.CODE_PATH, "Sec-Fetch-Site", "same-site"),
+                        send(administrator, "GET", MAPS, "Origin", "https://other.example", "User-Agent", mozilla)))
+                .allSatisfy(refused -> assertThat(refused.body()).contains("other sites are forbidden"));
+        assertThat(List.of(
+                        send(administrator, "GET", MAPS, "Sec-Fetch-Site", "cross-site", "Sec-Fetch-Dest", "document"),
+                        send(administrator, "GET", MAPS, "Origin", own, "User-Agent", mozilla),
+                        send(administrator, "GET", MAPS, "Origin", "http://localhost", "User-Agent", "Go-http-client")))
+                .allSatisfy(allowed -> assertThat(allowed.statusCode()).isEqualTo(200));
+    }
+
+    @Test
+    void aLocalConsoleForwardsOnlyForWhoeverHasItsCode() {
+        List<String> next = new CopyOnWriteArrayList<>();
+        try (LocalConsole local = local(server.url(), next)) {
+            String root = local.url().resolve("/").toString().replaceAll("/$", "");
+            assertThat(send(browser, "GET", root + MAPS).statusCode()).isEqualTo(401);
+            assertThat(send(browser, "POST", root + SESSION).statusCode()).isEqualTo(401);
+            assertThat(send(browser, "POST", root + Console.CODE_PATH).statusCode())
+                    .isEqualTo(401);
+
+            String[] session = session(send(browser, "POST", root + SESSION, "Davit-Console-Code", local.newCode()));
+
+            assertThat(send(browser, "GET", root + MAPS, session).body()).contains("ConfigMapList");
+            assertThat(send(browser, "POST", root + Console.CODE_PATH, session).statusCode())
+                    .isEqualTo(401);
+            assertThat(next).hasSize(1);
+        }
+    }
+
+    @Test
+    void aLocalConsoleChecksTheNameOfTheCluster() {
+        Keyring other = Keyring.inMemory(HostNames.of(List.of("other.example")), Clock.systemUTC());
+        try (Store empty = MemoryStore.create();
+                DavitServer misnamed = DavitServer.start(DavitServerOptions.of(empty, other));
+                LocalConsole local = new LocalConsole(
+                        new LocalConsole.Cluster(
+                                misnamed.url(),
+                                ClientTls.trusting(List.of(other.authority()), other.administrator()),
+                                ""),
+                        0,
+                        (_, _, _) -> Json.object(),
+                        _ -> {})) {
+            String[] session =
+                    session(send(browser, "POST", local.url() + "session", "Davit-Console-Code", local.newCode()));
+
+            HttpResponse<String> refused =
+                    send(browser, "GET", local.url().resolve(MAPS).toString(), session);
+
+            assertThat(refused.statusCode()).isEqualTo(503);
+            assertThat(refused.body()).contains("cannot reach " + misnamed.url(), "127.0.0.1 found");
+        }
+    }
+
+    private static LocalConsole local(URI cluster, List<String> next) {
+        return new LocalConsole(
+                new LocalConsole.Cluster(
+                        cluster, ClientTls.trusting(List.of(keyring.authority()), keyring.administrator()), ""),
+                0,
+                (_, _, _) -> Json.object(),
+                next::add);
+    }
+
+    private static String code() {
+        return Json.parse(send(administrator, "POST", Console.CODE_PATH).body())
+                .path("code")
+                .asString();
+    }
+
+    private static HttpResponse<String> withCode(String code) {
+        return send(browser, "POST", SESSION, "Davit-Console-Code", code);
+    }
+
+    /** The headers of a signed-in page. */
+    private static String[] session(HttpResponse<String> signedIn) {
+        return new String[] {
+            "Cookie",
+            header(signedIn, "Set-Cookie").split(";")[0],
+            Sessions.KEY_HEADER,
+            Json.parse(signedIn.body()).path("key").asString()
+        };
+    }
+
+    private static String header(HttpResponse<?> response, String name) {
+        return response.headers().firstValue(name).orElseThrow();
+    }
+
+    private static HttpResponse<String> send(HttpClient client, String method, String target, String... headers) {
+        List<String> all = new ArrayList<>(List.of("Accept", "*/*"));
+        all.addAll(List.of(headers));
+        HttpRequest request = HttpRequest.newBuilder(
+                        URI.create(target.startsWith("/") ? server.url() + target : target))
+                .method(method, HttpRequest.BodyPublishers.noBody())
+                .headers(all.toArray(String[]::new))
+                .build();
+        return client.sendAsync(request, HttpResponse.BodyHandlers.ofString()).join();
+    }
+}

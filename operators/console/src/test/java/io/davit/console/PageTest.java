@@ -1,0 +1,85 @@
+package io.davit.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Rules for the files of the page, which no compiler checks. */
+class PageTest {
+
+    private static final Path HERE = Path.of("src/main/resources/io/davit/console");
+    private static final Path PAGE = HERE.resolve("page");
+    private static final Pattern IMPORT = Pattern.compile("(?:from |import\\()'([^']+)'");
+    private static final Pattern MARKUP_SINK = Pattern.compile("(?i)innerHTML|outerHTML|insertAdjacentHTML|https?://");
+    private static final Pattern WORDS_IN_MARKUP =
+            Pattern.compile("(?<!=)>[A-Za-z]{2}[^<>$`]*</|(aria-label|title|placeholder)=\"[A-Za-z]");
+
+    private final Assets assets = new Assets();
+
+    @Test
+    void allOfItWeighsLessThan500KilobytesCompressed() throws IOException {
+        List<String> names = new ArrayList<>(own());
+        Files.readAllLines(HERE.resolve("libraries.lock")).stream()
+                .filter(line -> !line.startsWith("#"))
+                .forEach(line -> names.add("lib/" + line.split(" ")[0]));
+
+        int bytes = names.stream()
+                .mapToInt(name -> assets.find(name).orElseThrow().gzipped.length)
+                .sum();
+
+        System.out.println("The console's page: " + names.size() + " files, " + bytes + " bytes with gzip");
+        assertThat(bytes).isLessThan(500_000);
+    }
+
+    @Test
+    void everyImportIsServed() throws IOException {
+        for (String name : scripts()) {
+            assertThat(IMPORT.matcher(text(name)).results().map(found -> found.group(1)))
+                    .as(name)
+                    .allMatch(target -> assets.find(
+                                    slashed(Path.of(name).resolveSibling(target).normalize()))
+                            .isPresent());
+        }
+    }
+
+    @Test
+    void noScriptWritesMarkupOrNamesAHost() throws IOException {
+        for (String name : scripts()) {
+            assertThat(text(name)).as(name).doesNotContainPattern(MARKUP_SINK);
+        }
+    }
+
+    @Test
+    void textsAreInOneFile() throws IOException {
+        for (String name : scripts()) {
+            assertThat(text(name)).as(name).doesNotContainPattern(WORDS_IN_MARKUP);
+        }
+    }
+
+    private static String text(String name) throws IOException {
+        return Files.readString(PAGE.resolve(name));
+    }
+
+    private static List<String> scripts() throws IOException {
+        return own().stream().filter(name -> name.endsWith(".js")).toList();
+    }
+
+    private static List<String> own() throws IOException {
+        try (Stream<Path> files = Files.walk(PAGE)) {
+            return files.filter(Files::isRegularFile)
+                    .map(file -> slashed(PAGE.relativize(file)))
+                    .toList();
+        }
+    }
+
+    private static String slashed(Path path) {
+        return path.toString().replace('\\', '/');
+    }
+}
