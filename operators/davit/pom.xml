@@ -72,6 +72,10 @@
     </dependency>
     <dependency>
       <groupId>io.davit</groupId>
+      <artifactId>davit-console</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.davit</groupId>
       <artifactId>davit-balancer</artifactId>
     </dependency>
     <dependency>
@@ -113,6 +117,19 @@
       <groupId>io.davit</groupId>
       <artifactId>davit-test</artifactId>
       <scope>test</scope>
+    </dependency>
+    <!-- Only for its copy of axe-core, which checks the console's accessibility. -->
+    <dependency>
+      <groupId>com.deque.html.axe-core</groupId>
+      <artifactId>selenium</artifactId>
+      <version>4.11.1</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>

@@ -26,6 +26,7 @@ public final class Davit implements Runnable {
 
     private static final List<Class<?>> COMMANDS = List.of(
             UpCommand.class,
+            ConsoleCommand.class,
             KubeconfigCommand.class,
             CertsCommand.class,
             NewCommand.class,

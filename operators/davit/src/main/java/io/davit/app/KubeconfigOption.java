@@ -18,6 +18,10 @@ final class KubeconfigOption {
             description = "How to reach the server (default: $KUBECONFIG, else .davit/kubeconfig).")
     private @Nullable Path file;
 
+    boolean isGiven() {
+        return file != null;
+    }
+
     Access access() {
         return access(System.getenv());
     }

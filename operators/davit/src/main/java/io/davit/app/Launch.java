@@ -54,6 +54,7 @@ final class Launch implements AutoCloseable {
 
     private final Deque<AutoCloseable> open = new ArrayDeque<>();
     private final CompletableFuture<StoreException> lost = new CompletableFuture<>();
+    private @Nullable DavitServer running;
     private @Nullable URI address;
     private @Nullable Path kubeconfig;
 
@@ -108,6 +109,10 @@ final class Launch implements AutoCloseable {
             }
             throw Damage.explained(e, plan.data());
         }
+    }
+
+    DavitServer server() {
+        return required(running);
     }
 
     URI address() {
@@ -187,6 +192,7 @@ final class Launch implements AutoCloseable {
         server.keepKubeconfig(file, reached);
         this.kubeconfig = file.toAbsolutePath().normalize();
         this.address = reached;
+        this.running = server;
         opened(controllers).start(server);
         if (operators != null) {
             opened(operators).start(server, store);

@@ -81,7 +81,7 @@ final class PolicyScanCommand implements Callable<Integer> {
         return !reports.missed().isEmpty() ? ExitCode.USAGE : refused > 0 ? ExitCode.SOFTWARE : ExitCode.OK;
     }
 
-    private static ObjectNode body(Api.Answer answer) {
+    static ObjectNode body(Api.Answer answer) {
         if (!answer.ok()) {
             throw new ClusterReader.Refused(answer.code(), answer.message());
         }

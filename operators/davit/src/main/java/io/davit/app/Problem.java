@@ -45,7 +45,7 @@ final class Problem extends RuntimeException {
                 + " (-v shows where)";
     }
 
-    private static boolean explainsItself(Throwable thrown) {
+    static boolean explainsItself(Throwable thrown) {
         return thrown instanceof Problem
                 || thrown instanceof StoreException
                 || thrown instanceof PkiException

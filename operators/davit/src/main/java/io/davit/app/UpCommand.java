@@ -101,6 +101,9 @@ final class UpCommand implements Callable<Integer> {
     private DnsFlag names = new DnsFlag();
 
     @Mixin
+    private ConsoleFlag console = new ConsoleFlag();
+
+    @Mixin
     private BalancerFlag balancer = new BalancerFlag();
 
     @Mixin
@@ -169,14 +172,15 @@ final class UpCommand implements Callable<Integer> {
                 backups.home(directory),
                 damaged,
                 access.reach(),
-                options -> plugins.apply(encrypted(settings.apply(limits.apply(
-                        options.withEventTtl(events).withAudit(audited).withTracing(traced))))),
+                options -> console.addTo(plugins.apply(encrypted(settings.apply(limits.apply(
+                        options.withEventTtl(events).withAudit(audited).withTracing(traced)))))),
                 shared));
         CountDownLatch stopped = new CountDownLatch(1);
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(launch, stopped), "stop"));
         PrintWriter out = spec.commandLine().getOut();
         out.println("Davit is ready at " + launch.address());
         out.println(Kubeconfig.export(launch.kubeconfig()));
+        console.serve(launch.server(), launch.address(), schedulers).ifPresent(out::println);
         dns.ifPresent(
                 each -> out.println("DNS is at 127.0.0.1:" + each.address().getPort()));
         out.flush();

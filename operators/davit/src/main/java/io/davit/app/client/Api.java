@@ -72,6 +72,12 @@ public final class Api implements AutoCloseable {
         return answer(send(request.build(), BodyHandlers.ofByteArray()));
     }
 
+    /** A POST without a body. */
+    public Answer post(String path) {
+        HttpRequest.Builder request = request(path, "application/json").POST(HttpRequest.BodyPublishers.noBody());
+        return answer(send(request.build(), BodyHandlers.ofByteArray()));
+    }
+
     private Answer answer(HttpResponse<byte[]> response) {
         try {
             if (Json.parse(response.body()) instanceof ObjectNode body) {
