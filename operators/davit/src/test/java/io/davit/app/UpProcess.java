@@ -13,11 +13,13 @@ import java.util.concurrent.TimeUnit;
 final class UpProcess {
 
     private static final String JOIN = "./davit up ";
+    private static final String CONSOLE = "The console is at ";
     private static final String KEY = Invitation.KEY_VARIABLE + "=";
 
     private final Process process;
     private final StringBuilder said = new StringBuilder();
     private final CompletableFuture<Void> ready = new CompletableFuture<>();
+    private final CompletableFuture<String> console = new CompletableFuture<>();
     private final CompletableFuture<List<String>> invitation = new CompletableFuture<>();
 
     private UpProcess(Process process) {
@@ -26,18 +28,21 @@ final class UpProcess {
 
     /** @param more flags, and the key of an invitation as a shell takes it */
     static UpProcess start(Path data, String... more) throws IOException {
+        return start(List.of("-Xmx300m"), data, List.of("--nodes=0", "--controllers=namespace-controller"), more);
+    }
+
+    static UpProcess start(List<String> jvm, Path data, List<String> flags, String... more) throws IOException {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",
-                "-Xmx300m",
                 "-cp",
                 System.getProperty("java.class.path"),
                 Davit.class.getName(),
                 "up",
                 "--port=0",
-                "--data=" + data,
-                "--nodes=0",
-                "--controllers=namespace-controller"));
+                "--data=" + data));
+        command.addAll(2, jvm);
+        command.addAll(flags);
         String program = System.getProperty("davit.etcd");
         if (program != null) {
             command.add("--etcd-program=" + program);
@@ -64,6 +69,9 @@ final class UpProcess {
                 if (line.startsWith("export KUBECONFIG=")) {
                     ready.complete(null);
                 }
+                if (line.startsWith(CONSOLE)) {
+                    console.complete(line.substring(CONSOLE.length()));
+                }
                 if (line.contains(JOIN)) {
                     invitation.complete(invitation(line));
                 }
@@ -78,6 +86,12 @@ final class UpProcess {
 
     void awaitReady() {
         ready.orTimeout(2, TimeUnit.MINUTES).join();
+    }
+
+    /** The address of its console, once it is ready. */
+    String console() {
+        awaitReady();
+        return console.orTimeout(20, TimeUnit.SECONDS).join();
     }
 
     /** The key and the flags of the printed line that another one joins by, but the flags for this test. */

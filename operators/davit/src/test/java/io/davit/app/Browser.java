@@ -1,0 +1,297 @@
+package io.davit.app;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.davit.model.json.Json;
+import java.io.BufferedReader;
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.io.Writer;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * A headless Chromium, by the few commands of WebDriver that tests need. Selenium would be tens of megabytes more for each first build.
+ *
+ * @see <a href="https://www.w3.org/TR/webdriver2/">WebDriver</a>
+ */
+final class Browser implements AutoCloseable {
+
+    static final String ENTER = "\uE007";
+    static final String CONTROL = "\uE009";
+    static final String ESCAPE = "\uE00C";
+
+    private static final String ELEMENT = "element-6066-11e4-a52e-4f735466cecf";
+    private static final Pattern STARTED = Pattern.compile("started successfully on port (\\d+)");
+    private static final Path SCREENSHOTS = Path.of("target", "screenshots");
+    private static final int PATIENCE_MILLIS = 60_000;
+    private static final int CLICK_TRIES = 5;
+
+    private static final List<String> FLAGS = List.of(
+            "--headless",
+            "--disable-gpu",
+            "--disable-quic",
+            "--disable-dev-shm-usage",
+            "--no-first-run",
+            "--disable-background-networking",
+            "--disable-component-update",
+            "--disable-sync",
+            "--enable-precise-memory-info",
+            "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1");
+
+    private final HttpClient http =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final Process driver;
+    private final String session;
+
+    /** Whether Chromium and its driver are on the PATH. */
+    static boolean isInstalled() {
+        return program("chromium").isPresent() && program("chromedriver").isPresent();
+    }
+
+    Browser() throws IOException {
+        driver = new ProcessBuilder(program("chromedriver").orElseThrow(), "--port=0")
+                .redirectErrorStream(true)
+                .start();
+        try {
+            String sessions = "http://127.0.0.1:" + port(driver.inputReader()) + "/session";
+            session = sessions + "/"
+                    + send("POST", sessions, capabilities()).path("sessionId").asString();
+            resize(1360, 850, 1);
+        } catch (RuntimeException e) {
+            end();
+            throw e;
+        }
+    }
+
+    private static Object capabilities() {
+        List<String> flags = new ArrayList<>(FLAGS);
+        if (System.getProperty("user.name").equals("root")) {
+            flags.add("--no-sandbox");
+        }
+        Map<String, Object> wanted = Map.of(
+                "acceptInsecureCerts", true,
+                "timeouts", Map.of("script", 5 * PATIENCE_MILLIS),
+                "goog:loggingPrefs", Map.of("browser", "SEVERE"),
+                "goog:chromeOptions", Map.of("binary", program("chromium").orElseThrow(), "args", flags));
+        return Map.of("capabilities", Map.of("alwaysMatch", wanted));
+    }
+
+    void open(String url) {
+        post("/url", Map.of("url", url));
+    }
+
+    /** The result of the body of a function, which may be a promise. */
+    JsonNode run(String script, Object... arguments) {
+        return post("/execute/sync", Map.of("script", script, "args", List.of(arguments)));
+    }
+
+    /** The value of an expression, as soon as it is truthy. */
+    JsonNode await(String expression, Object... arguments) {
+        JsonNode found = run("""
+                const end = Date.now() + %d;
+                return new Promise(function look(resolve) {
+                  const value = %s;
+                  if (value || Date.now() > end) resolve(value || null);
+                  else setTimeout(() => look.call(this, resolve), 25);
+                }.bind(arguments));
+                """.formatted(PATIENCE_MILLIS, expression), arguments);
+        if (found.isNull()) {
+            screenshot("failure");
+            throw new AssertionError("waited in vain for " + expression + " of " + List.of(arguments)
+                    + "; the page has:\n" + text("body") + "\n" + errors());
+        }
+        return found;
+    }
+
+    /** Waits for a visible element that a selector matches and whose text has these words, and returns its id. */
+    String see(String selector, String words) {
+        return await(
+                        "[...document.querySelectorAll(this[0])].find(each => each.checkVisibility() && !each.disabled"
+                                + " && each.textContent.replace(/\\s+/g, ' ').includes(this[1]))",
+                        selector,
+                        words)
+                .path(ELEMENT)
+                .asString();
+    }
+
+    void gone(String selector) {
+        await("!document.querySelector(this[0])", selector);
+    }
+
+    String text(String selector) {
+        return run("return document.querySelector(arguments[0]).innerText", selector)
+                .asString();
+    }
+
+    /** A live page may replace or move an element between finding and clicking it. */
+    void click(String selector, String words) {
+        for (int tried = 1; ; tried++) {
+            try {
+                post("/element/" + see(selector, words) + "/click", Map.of());
+                return;
+            } catch (IllegalStateException e) {
+                if (tried == CLICK_TRIES) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    /** Presses keys, wherever the focus is. {@link #CONTROL} is held for the key after it. */
+    void press(String keys) {
+        List<Object> actions = new ArrayList<>();
+        boolean held = false;
+        for (String key : keys.split("")) {
+            actions.add(Map.of("type", "keyDown", "value", key));
+            if (!key.equals(CONTROL)) {
+                actions.add(Map.of("type", "keyUp", "value", key));
+            }
+            if (held) {
+                actions.add(Map.of("type", "keyUp", "value", CONTROL));
+            }
+            held = key.equals(CONTROL);
+        }
+        post("/actions", Map.of("actions", List.of(Map.of("type", "key", "id", "keys", "actions", actions))));
+    }
+
+    /** @param zoom device pixels for each of the page's */
+    void resize(int width, int height, int zoom) {
+        devTools(
+                "Emulation.setDeviceMetricsOverride",
+                Map.of("width", width, "height", height, "deviceScaleFactor", zoom, "mobile", false));
+    }
+
+    JsonNode devTools(String command, Map<String, ?> parameters) {
+        return post("/goog/cdp/execute", Map.of("cmd", command, "params", parameters));
+    }
+
+    /** Saves a picture in {@code target/screenshots}, and has axe check the page. */
+    void inspect(String name) {
+        screenshot(name);
+        if (!run("return 'axe' in window").asBoolean()) {
+            run(axe());
+        }
+        JsonNode findings = run("return axe.run({ resultTypes: ['violations'], preload: false }).then(result =>"
+                + " result.violations.flatMap(rule => rule.nodes.map(node => `${rule.id}: ${node.html}:"
+                + " ${node.failureSummary}`)))");
+        assertThat(findings.values()).as("findings of axe in %s", name).isEmpty();
+        assertThat(run("return [document.documentElement, document.querySelector('main')]"
+                                + ".every(each => each.scrollWidth <= each.clientWidth)")
+                        .asBoolean())
+                .as("%s fits the width", name)
+                .isTrue();
+    }
+
+    void screenshot(String name) {
+        try {
+            Files.write(
+                    Files.createDirectories(SCREENSHOTS).resolve(name + ".png"),
+                    Base64.getDecoder()
+                            .decode(send("GET", session + "/screenshot", "").asString()));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Exceptions and violations of the content policy since the last call. Refused requests are not among them. */
+    List<String> errors() {
+        return post("/se/log", Map.of("type", "browser")).values().stream()
+                .filter(entry -> !entry.path("source").asString("").equals("network"))
+                .map(entry -> entry.path("message").asString())
+                .toList();
+    }
+
+    Stream<ProcessHandle> processes() {
+        return driver.descendants();
+    }
+
+    @Override
+    public void close() {
+        try {
+            send("DELETE", session, "");
+        } finally {
+            end();
+        }
+    }
+
+    private void end() {
+        driver.descendants().forEach(ProcessHandle::destroy);
+        driver.destroy();
+        http.close();
+    }
+
+    private JsonNode post(String path, Object body) {
+        return send("POST", session + path, body);
+    }
+
+    private JsonNode send(String method, String url, Object body) {
+        HttpRequest request = HttpRequest.newBuilder(URI.create(url))
+                .method(
+                        method,
+                        method.equals("POST")
+                                ? HttpRequest.BodyPublishers.ofByteArray(
+                                        Json.mapper().writeValueAsBytes(body))
+                                : HttpRequest.BodyPublishers.noBody())
+                .build();
+        HttpResponse<byte[]> response =
+                http.sendAsync(request, HttpResponse.BodyHandlers.ofByteArray()).join();
+        JsonNode value = Json.parse(response.body()).path("value");
+        if (response.statusCode() != 200) {
+            throw new IllegalStateException(value.path("message").asString());
+        }
+        return value;
+    }
+
+    private static String port(BufferedReader said) throws IOException {
+        for (String line = said.readLine(); line != null; line = said.readLine()) {
+            Matcher started = STARTED.matcher(line);
+            if (started.find()) {
+                Thread.ofVirtual().start(() -> drain(said));
+                return started.group(1);
+            }
+        }
+        throw new IllegalStateException("chromedriver has ended");
+    }
+
+    private static void drain(BufferedReader said) {
+        try {
+            said.transferTo(Writer.nullWriter());
+        } catch (IOException ended) {
+            // so has the driver
+        }
+    }
+
+    private static String axe() {
+        try (InputStream in = Objects.requireNonNull(Browser.class.getResourceAsStream("/axe.min.js"))) {
+            return new String(in.readAllBytes(), UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static Optional<String> program(String name) {
+        return Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
+                .map(directory -> Path.of(directory, name))
+                .filter(Files::isExecutable)
+                .map(Path::toString)
+                .findFirst();
+    }
+}

@@ -1,0 +1,187 @@
+package io.davit.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.davit.app.client.Access;
+import io.davit.app.client.Api;
+import io.davit.console.Console;
+import io.davit.model.json.Json;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Prints how the console's table bears many objects and many changes. It has no thresholds: it only checks that the table is right. */
+@EnabledIfSystemProperty(
+        named = "davit.console.objects",
+        matches = "\\d+",
+        disabledReason = "-Ddavit.console.objects=50000 runs it")
+class ConsoleBenchmarkTest {
+
+    private static final int OBJECTS = Integer.getInteger("davit.console.objects", 0);
+    private static final int CHANGES_A_SECOND = 500;
+    private static final int SECONDS = 20;
+    private static final int WRITERS = 16;
+
+    /** Notes when a page has drawn its first row, and when it has all of them. */
+    private static final String STOPWATCH = """
+            new MutationObserver(() => {
+              if (document.querySelector('.table tbody a')) requestAnimationFrame(() => setTimeout(() => window.first ??= performance.now()));
+              if (/^[\\d,]{3,}$/.test(document.querySelector('h1 + .note')?.textContent)) window.all ??= performance.now();
+            }).observe(document, { subtree: true, childList: true, characterData: true });
+            window.spread = values => values.sort((a, b) => a - b) &&
+              `median ${Math.round(values[values.length >> 1])}, p99 ${Math.round(values[Math.floor(values.length * 0.99)])}, most ${Math.round(values.at(-1))} ms`;
+            """;
+
+    private static final String SCROLL = """
+            const box = document.querySelector('.table');
+            const frames = [];
+            return new Promise(resolve => requestAnimationFrame(function frame(now, last) {
+              if (last) frames.push(now - last);
+              box.scrollTop += frames.length % 100 === 99 ? box.scrollHeight / 8 : 72;
+              if (frames.length < 600) requestAnimationFrame(next => frame(next, now));
+              else resolve(spread(frames), box.scrollTop = 0);
+            }));
+            """;
+
+    /** The first row shows the time of its last write. */
+    private static final String FOLLOW = """
+            window.delays = [];
+            let seen;
+            new MutationObserver(() => {
+              const [, written] = /At(\\d+)/.exec(document.querySelector('.table tbody tr').innerText) ?? [];
+              if (written && written !== seen) delays.push(Date.now() - (seen = written));
+            }).observe(document.querySelector('.table'), { subtree: true, childList: true, characterData: true });
+            """;
+
+    @Test
+    void measures(@TempDir Path data) throws Exception {
+        UpProcess up = UpProcess.start(
+                List.of("-Xmx3g", "-XX:TieredStopAtLevel=4"),
+                data,
+                List.of("--in-memory", "--nodes=0", "--controllers=namespace-controller"));
+        up.awaitReady();
+        try (Api api = new Api(Access.read(data.resolve("kubeconfig")))) {
+            create(api);
+            try (Browser browser = new Browser()) {
+                load(browser, up.console(), api);
+                say("frames while scrolling: " + browser.run(SCROLL).asString());
+                follow(browser, api);
+                say("memory after all that: " + memory(browser));
+                browser.screenshot("many");
+                assertThat(browser.errors()).isEmpty();
+            }
+        } finally {
+            up.kill();
+        }
+    }
+
+    private static void create(Api api) {
+        try (ExecutorService writers = Executors.newFixedThreadPool(WRITERS)) {
+            for (int each = 0; each < OBJECTS; each++) {
+                int number = each;
+                writers.execute(() -> api.apply(path(number), pod(number, """
+                        "spec": {"containers": [{"name": "app", "image": "app:1"}]}""")));
+            }
+        }
+    }
+
+    private static void load(Browser browser, String console, Api api) throws IOException {
+        browser.devTools("Page.addScriptToEvaluateOnNewDocument", Map.of("source", STOPWATCH));
+        browser.open(console + "#/list/services");
+        browser.click("[name=code]", "");
+        browser.press(api.post(Console.CODE_PATH).body().path("code").asString() + Browser.ENTER);
+        browser.see(".table tr", "kubernetes");
+        say("memory with one row: " + memory(browser));
+        browser.run("history.replaceState(null, '', '#/list/pods')");
+        for (int round = 0; round < 3; round++) {
+            browser.run("window.first = window.all = 0");
+            browser.devTools("Page.reload", Map.of("ignoreCache", true));
+            browser.await("window.all && window.first");
+            say(browser.run("return `first screen after ${Math.round(first)} ms, all rows after ${Math.round(all)} ms`")
+                    .asString());
+        }
+        assertThat(browser.text("h1 + .note").replace(",", "")).isEqualTo(Integer.toString(OBJECTS));
+        say("memory with all rows: " + memory(browser));
+    }
+
+    private static void follow(Browser browser, Api api) throws InterruptedException {
+        browser.run(FOLLOW);
+        for (String round : List.of("while the server warms up", "warm")) {
+            browser.run("window.delays = []");
+            long began = System.nanoTime();
+            change(api);
+            say("%s, %.0f changes a second; from a write to the screen: %s"
+                    .formatted(
+                            round,
+                            CHANGES_A_SECOND * SECONDS / ((System.nanoTime() - began) / 1e9),
+                            browser.run("return spread(delays)").asString()));
+        }
+        api.apply(path(0) + "/status", pod(0, "\"status\": {\"reason\": \"Last\"}"));
+        browser.see(".table tbody tr", "Last");
+    }
+
+    /** Every fiftieth change is of the first row, the others are spread over all. */
+    private static void change(Api api) throws InterruptedException {
+        CountDownLatch left = new CountDownLatch(CHANGES_A_SECOND * SECONDS);
+        AtomicInteger count = new AtomicInteger();
+        try (ExecutorService writers = Executors.newFixedThreadPool(WRITERS);
+                ScheduledExecutorService pace = Executors.newSingleThreadScheduledExecutor()) {
+            Runnable write = () -> {
+                int turn = count.getAndIncrement();
+                int number = turn % 50 == 0 ? 0 : turn * 37 % OBJECTS;
+                api.apply(
+                        path(number) + "/status",
+                        pod(number, "\"status\": {\"reason\": \"At" + System.currentTimeMillis() + "\"}"));
+                left.countDown();
+            };
+            var _ = pace.scheduleAtFixedRate(
+                    () -> writers.execute(write), 0, 1_000_000 / CHANGES_A_SECOND, TimeUnit.MICROSECONDS);
+            assertThat(left.await(10L * SECONDS, TimeUnit.SECONDS)).isTrue();
+            pace.shutdown();
+        }
+    }
+
+    /** The private memory of the tab's process is known on Linux only. */
+    private static String memory(Browser browser) throws IOException {
+        long kilobytes = 0;
+        for (ProcessHandle process : browser.processes().toList()) {
+            Path directory = Path.of("/proc", Long.toString(process.pid()));
+            if (Files.exists(directory)
+                    && Files.readString(directory.resolve("cmdline")).contains("--type=renderer")) {
+                for (String line : Files.readAllLines(directory.resolve("status"))) {
+                    if (line.startsWith("RssAnon:")) {
+                        kilobytes = Math.max(kilobytes, Long.parseLong(line.replaceAll("\\D", "")));
+                    }
+                }
+            }
+        }
+        long heap = browser.run("return performance.memory.usedJSHeapSize").asLong();
+        return "JavaScript heap %d MB, the tab's process %d MB".formatted(heap >> 20, kilobytes >> 10);
+    }
+
+    private static String path(int number) {
+        return "/api/v1/namespaces/default/pods/pod-%06d".formatted(number);
+    }
+
+    private static ObjectNode pod(int number, String rest) {
+        return (ObjectNode) Json.parse(
+                "{\"apiVersion\": \"v1\", \"kind\": \"Pod\", \"metadata\": {\"name\": \"pod-%06d\", \"labels\": {\"app\": \"many\"}}, %s}"
+                        .formatted(number, rest));
+    }
+
+    private static void say(String line) {
+        System.out.println("console: " + line);
+    }
+}

@@ -1,0 +1,601 @@
+package io.davit.app;
+
+import static io.davit.app.Browser.CONTROL;
+import static io.davit.app.Browser.ENTER;
+import static io.davit.app.Browser.ESCAPE;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.net.httpserver.HttpServer;
+import io.davit.app.client.Access;
+import io.davit.app.client.Api;
+import io.davit.console.LocalConsole;
+import io.davit.model.json.Json;
+import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
+import io.fabric8.kubernetes.api.model.rbac.RoleBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URLEncoder;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+
+/** Everyday tasks in the console of a real {@code davit up}, in Chromium. Pictures of them are left in {@code target/screenshots}. */
+@EnabledIf(value = "io.davit.app.Browser#isInstalled", disabledReason = "chromium or chromedriver is not on the PATH")
+@SuppressWarnings("NullAway.Init")
+class ConsoleInBrowserTest {
+
+    private static final String MARKUP = "<img src=x onerror=\"document.title='hacked'\"><b>bold</b>";
+
+    private static UpProcess up;
+    private static Browser browser;
+    private static Path kubeconfig;
+    private static OperatorClient operator;
+    private static KubernetesClient cluster;
+
+    @BeforeAll
+    static void start(@TempDir Path data) throws IOException {
+        up = UpProcess.start(
+                List.of("-Xmx500m", "-XX:+UseSerialGC"),
+                data,
+                List.of("--in-memory", "--keep-history=1h", "--load-balancer-range=none"));
+        browser = new Browser();
+        up.awaitReady();
+        kubeconfig = data.resolve("kubeconfig");
+        operator = new OperatorClient(Access.read(kubeconfig));
+        cluster = operator.client();
+        apply("{apiVersion: v1, kind: Namespace, metadata: {name: shop}}");
+        cluster.serviceAccounts()
+                .inNamespace("shop")
+                .withName("default")
+                .waitUntilCondition(account -> account != null, 2, TimeUnit.MINUTES);
+        cluster.load(ConsoleInBrowserTest.class.getResourceAsStream("/console/shop.yaml"))
+                .inNamespace("shop")
+                .fieldManager("setup")
+                .serverSideApply();
+    }
+
+    @AfterAll
+    static void stop() {
+        try (Browser _ = browser;
+                OperatorClient _ = operator) {
+            up.kill();
+        }
+    }
+
+    @BeforeEach
+    void signIn() {
+        browser.resize(1360, 850, 1);
+        if (!browser.run(
+                        "return location.href.startsWith(arguments[0]) && !!document.querySelector('.frame')",
+                        up.console())
+                .asBoolean()) {
+            browser.open(up.console());
+            browser.see("h1", "");
+            if (browser.text("h1").startsWith("Sign in")) {
+                enter(code(kubeconfig));
+            }
+        }
+        browser.press(ESCAPE);
+    }
+
+    @AfterEach
+    void thePageHadNoErrors() {
+        assertThat(browser.errors()).isEmpty();
+    }
+
+    @Test
+    void findsAFailingPodAndItsReason() {
+        show("overview?ns=shop");
+        browser.see(".simple tr", "greedy");
+        browser.see(".chart", "Memory");
+        browser.inspect("overview");
+        browser.click(".simple a", "Pod greedy");
+        browser.see(".verdict", "needs more memory than its limit of 100Mi");
+        browser.inspect("failing-pod");
+        browser.click(".tabs a", "Events");
+        browser.see(".simple tr", "Successfully assigned shop/greedy");
+        browser.inspect("events");
+    }
+
+    @Test
+    void scalesADeploymentByKeyboard() {
+        apply(deployment("cart", 1, "cart:1"));
+        show("overview");
+        browser.press(":");
+        browser.see("dialog input", "");
+        browser.press("deploy shop");
+        browser.inspect("palette");
+        browser.press(ENTER);
+        browser.see("h1", "Deployments");
+        browser.see(".table tr", "cart");
+        browser.press("/cart" + ENTER);
+        browser.await("document.querySelectorAll('.table tbody tr').length === 1");
+        browser.press("s");
+        browser.see("dialog input", "");
+        browser.inspect("scale");
+        browser.press("3" + ENTER);
+        browser.see(".table tr", "3/3");
+        assertThat(get("/apis/apps/v1/namespaces/shop/deployments/cart")
+                        .at("/spec/replicas")
+                        .asInt())
+                .isEqualTo(3);
+    }
+
+    @Test
+    void editsWithAConflict() {
+        apply(configMap("theme", "{color: blue, size: small}"));
+        show("object/configmaps/shop/theme/yaml");
+        browser.see(".margin", "setup");
+        replaceInEditor("blue", "green");
+        cluster.configMaps()
+                .inNamespace("shop")
+                .withName("theme")
+                .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"data\": {\"size\": \"large\"}}");
+        browser.press(CONTROL + "s");
+        browser.see("dialog", "The object has changed in the meantime");
+        browser.see("dialog ins", "large");
+        browser.inspect("conflict");
+        browser.click("dialog button", "Apply mine on top");
+        browser.see("dialog", "accepted this in a dry run");
+        assertThat(data("theme")).containsEntry("color", "blue");
+        browser.click("dialog button", "Save");
+        browser.gone("dialog");
+        assertThat(data("theme")).isEqualTo(Map.of("color", "green", "size", "large"));
+    }
+
+    @Test
+    void completesFieldsAndShowsWhatTheDryRunRefuses() {
+        apply(deployment("search", 1, "search:1"));
+        show("object/deployments.apps/shop/search/yaml");
+        browser.see("#field-help", "APIVersion defines");
+        replaceInEditor("spec:", "spec:" + ENTER + "minR");
+        browser.see("[role=option]", "minReadySeconds");
+        browser.inspect("completion");
+        browser.press(ENTER + "-1" + CONTROL + "s");
+        browser.see("dialog .problem", "spec.minReadySeconds: Invalid value: -1");
+        browser.click("dialog button", "Cancel");
+        replaceInEditor("minReadySeconds: -1", "minReadySeconds: 1");
+        browser.click("button", "Review changes");
+        browser.click("dialog button", "Save");
+        browser.gone("dialog");
+        assertThat(get("/apis/apps/v1/namespaces/shop/deployments/search")
+                        .at("/spec/minReadySeconds")
+                        .asInt())
+                .isEqualTo(1);
+    }
+
+    @Test
+    void editsLeaveAloneWhatWasNotEdited() {
+        JsonNode found = browser.run("""
+                return Promise.all([import('./model/changes.js'), import('./model/yaml.js')]).then(([c, y]) => {
+                  const odd = JSON.parse('{"metadata": {}, "data": {"__proto__": "no", "constructor": "010", "at": "2026-01-01T00:00:00Z"}}');
+                  const pod = (...containers) => ({ metadata: {}, spec: { containers } });
+                  const mine = c.changesBetween(pod({ name: 'a', image: '1' }), pod({ name: 'a', image: '2' }));
+                  return [
+                    c.mergePatch(odd, y.fromYaml(y.toYaml(odd))),
+                    c.mergePatch(odd, { metadata: {}, data: { at: odd.data.at } }).data,
+                    c.withChanges(pod({ name: 'new' }, { name: 'a', image: '1', tty: true }), mine).spec.containers,
+                    y.fromYaml('metadata: {}\\nmodes: [0644, 420, 0]').modes,
+                  ].map(each => JSON.stringify(each));
+                });
+                """);
+
+        assertThat(found.values().stream().map(each -> each.asString().replace('"', '\'')))
+                .containsExactly(
+                        "{}",
+                        "{'__proto__':null,'constructor':null}",
+                        "[{'name':'new'},{'name':'a','image':'2','tty':true}]",
+                        "[420,420,0]");
+    }
+
+    @Test
+    void undoesAChangeByGoingBack() {
+        long before = apply(configMap("prices", "{tea: cheap}"));
+        apply(configMap("prices", "{tea: dear, cake: free}"));
+        show("object/configmaps/shop/prices");
+        browser.see(".facts", "dear");
+        browser.await("document.querySelector('.timebar input')?.max > this[0]", before);
+        browser.run("""
+                const slider = document.querySelector('.timebar input');
+                slider.value = arguments[0];
+                slider.dispatchEvent(new Event('input'));
+                """, before);
+        browser.see(".facts", "cheap");
+        browser.inspect("past");
+        browser.click(".heading button", "Restore this state");
+        browser.see("dialog del", "dear");
+        browser.click("dialog button", "Save");
+        browser.see(".moment", "Live");
+        assertThat(data("prices")).isEqualTo(Map.of("tea", "cheap"));
+    }
+
+    @Test
+    void followsARollout() {
+        apply(deployment("api", 2, "api:1"));
+        show("object/deployments.apps/shop/api");
+        browser.see(".verdict", "The rollout is complete");
+        apply(deployment("api", 2, "api:2")
+                .replace("labels:", "annotations: {simulated.davit.io/start-after: 1h}, labels:"));
+        browser.see(".verdict", "Rolling out: 1 of 2 replicas are up to date");
+        browser.see(".simple tr", "ContainerCreating");
+        browser.inspect("rollout");
+        apply(deployment("api", 2, "api:3"));
+        browser.see("code", "api:3");
+        browser.see(".verdict", "The rollout is complete");
+        browser.press("o");
+        browser.see(".graph ul ul .node", "Running");
+        browser.inspect("owners");
+    }
+
+    @Test
+    void seesWhoDeletedAnObjectAndBringsItBack(@TempDir Path directory) {
+        apply(configMap("coupons", "{summer: ten}"));
+        try (OperatorClient jane = new OperatorClient(Access.read(user(directory, "jane", "edit")))) {
+            jane.client().configMaps().inNamespace("shop").withName("coupons").delete();
+        }
+        show("timeline?ns=shop&people=true");
+        browser.see(".timeline li", "Deleted ConfigMap shop/coupons by jane");
+        browser.inspect("timeline");
+        browser.click(".timeline li:has(.badge.bad) a", "coupons");
+        browser.see(".facts", "summer");
+        browser.click(".heading button", "Restore this state");
+        browser.click("dialog button", "Save");
+        browser.see(".moment", "Live");
+        assertThat(data("coupons")).isEqualTo(Map.of("summer", "ten"));
+    }
+
+    @Test
+    void comparesTwoMomentsWithoutTheValuesOfSecrets() {
+        String secret = "{apiVersion: v1, kind: Secret, metadata: {name: db, namespace: shop}, data: {password: %s}}";
+        apply(secret.formatted("b2xk"));
+        long from = apply(configMap("hours", "{open: nine}"));
+        apply(configMap("hours", "{open: ten}"));
+        long to = apply(secret.formatted("bmV3"));
+        apply(configMap("hours", "{open: eleven}"));
+        show("compare?ns=shop&people=true&from=" + from + "&at=" + to);
+        browser.see(".stack li", "ConfigMap shop/hours by kubernetes-admin");
+        browser.see("del", "nine");
+        browser.see("ins", "ten");
+        browser.see("ins", "(secret)");
+        assertThat(browser.text("main")).doesNotContain("eleven", "b2xk", "bmV3");
+        browser.inspect("compare");
+    }
+
+    @Test
+    void readsLogsAndUsesAShell() {
+        show("object/pods/shop/talker");
+        browser.see(".badge", "Running");
+        browser.press("l");
+        browser.see(".output", "<b>ready</b> <script>");
+        browser.inspect("logs");
+        browser.click(".tabs a", "Shell");
+        browser.click(".prompt input", "");
+        browser.press("echo in $HOSTNAME" + ENTER);
+        browser.see(".output", "in talker");
+        browser.inspect("shell");
+    }
+
+    @Test
+    void searchesEverythingAndDeletesWhatItFinds() {
+        apply(
+                "{apiVersion: v1, kind: ServiceAccount, metadata: {name: old, namespace: shop, labels: {team: retired}}}");
+        show("overview");
+        browser.click(".goto", "");
+        browser.see("dialog input", "");
+        browser.press("retired" + ENTER);
+        browser.see("[role=status]", "1 match");
+        browser.inspect("search");
+        browser.click(".simple a", "old");
+        browser.see(".facts", "team=retired");
+        browser.press(CONTROL + "d");
+        browser.click("dialog button", "Delete");
+        browser.see(".verdict", "This ServiceAccount does not exist");
+        browser.see(".timeline li", "Deleted ServiceAccount shop/old by kubernetes-admin");
+    }
+
+    @Test
+    void explainsSchedulingConnectionsAutoscalersAndPolicies() {
+        show("object/pods/shop/huge");
+        browser.see("pre", "NodeResourcesFit");
+        show("connection?ns=shop&from=talker&to=web:80");
+        browser.see(".verdict", "NetworkPolicy shop/closed isolates the pod");
+        browser.inspect("connection");
+        show("object/horizontalpodautoscalers.autoscaling/shop/web");
+        browser.see(".verdict", "shop/web scales Deployment web");
+        browser.see(".chart", "Desired replicas");
+        browser.inspect("autoscaler");
+        show("policies?ns=shop");
+        browser.see(".simple tr", "Service webshopteamsa Service needs the label team");
+        browser.see(".simple tr", "image-tags");
+        browser.inspect("policies");
+    }
+
+    @Test
+    void showsABackupWithItsProofAndItsReconciles() {
+        cluster.apiextensions()
+                .v1()
+                .customResourceDefinitions()
+                .withName("backupruns.davit.io")
+                .waitUntilCondition(found -> found != null && found.getStatus() != null, 2, TimeUnit.MINUTES);
+        apply("{apiVersion: davit.io/v1, kind: Backup, metadata: {name: nightly, namespace: shop},"
+                + " spec: {schedule: '0 3 1 1 *', source: shop}}");
+        apply("{apiVersion: davit.io/v1, kind: BackupRun, metadata: {name: first, namespace: shop},"
+                + " spec: {backupRef: {name: nightly}}}");
+        show("list/backups.davit.io?ns=shop");
+        browser.see(".table th", "Last Verified");
+        browser.click(".table a", "nightly");
+        browser.click("button", "Record reconciles");
+        browser.see(".timeline li", "TriggerBackup changed");
+        browser.see(".simple tr", "Verified");
+        browser.inspect("backup");
+        browser.click(".sidebar a", "Backups");
+        browser.click(".simple a", "first");
+        browser.see(".verdict", "Verified");
+    }
+
+    @Test
+    void markupStaysText() {
+        cluster.resource(new ConfigMapBuilder()
+                        .withNewMetadata()
+                        .withName("markup")
+                        .withNamespace("shop")
+                        .addToAnnotations("note", MARKUP)
+                        .endMetadata()
+                        .addToData("page", MARKUP)
+                        .build())
+                .fieldManager(URLEncoder.encode(MARKUP, UTF_8))
+                .serverSideApply();
+        String role = "<img src=x onerror=alert(1)>";
+        cluster.resource(new RoleBuilder()
+                        .withNewMetadata()
+                        .withName(role)
+                        .withNamespace("shop")
+                        .endMetadata()
+                        .build())
+                .create();
+        for (String tab : List.of("summary", "tree", "yaml", "history")) {
+            show("object/configmaps/shop/markup/" + tab);
+            browser.see(".tabs [aria-current]", "");
+            browser.see("main", MARKUP);
+            browser.gone("main img");
+        }
+        show("list/roles.rbac.authorization.k8s.io?ns=shop");
+        browser.click(".table a", role);
+        browser.see("h1", role);
+        browser.click(".tabs a", "Tree");
+        browser.see(".tree", role);
+        browser.gone("main img");
+        browser.inspect("tree");
+    }
+
+    @Test
+    void anAddressWithoutANameActsOnNothing() {
+        for (String name : List.of("", "..")) {
+            show("object/configmaps/shop/" + name);
+            browser.see(".problem", "“" + name + "” is not a name");
+            browser.press(CONTROL + "d");
+            browser.gone("dialog");
+        }
+    }
+
+    @Test
+    void isReadableInTheDarkOnAPhoneAndAtDoubleSize() {
+        show("list/pods?ns=shop");
+        browser.see(".table tr", "talker");
+        browser.inspect("pods");
+        browser.click("[aria-label='Switch between light and dark']", "");
+        browser.inspect("pods-dark");
+        browser.resize(680, 425, 2);
+        browser.inspect("zoomed");
+        browser.resize(360, 740, 2);
+        show("object/deployments.apps/shop/web");
+        browser.see(".simple tr", "Running");
+        browser.inspect("phone");
+        browser.click("[aria-label='Switch between light and dark']", "");
+        browser.click("[aria-label=Menu]", "");
+        browser.click(".sidebar a", "Timeline");
+        browser.see(".timeline li", "");
+        browser.click("[aria-label='One revision back']", "");
+        browser.see(".moment", "revision");
+        browser.inspect("phone-past");
+    }
+
+    @Test
+    void showsAUserOnlyWhatRbacAllows(@TempDir Path directory) {
+        signOut();
+        browser.inspect("sign-in");
+        enter(code(user(directory, "vera", "view")));
+        try {
+            browser.see(".topbar", "vera");
+            show("list/secrets?ns=shop");
+            browser.see(".problem", "User \"vera\" cannot list resource \"secrets\"");
+            show("object/pods/shop/greedy");
+            browser.see(".verdict", "shop/greedy");
+            browser.click("button", "Delete");
+            browser.click("dialog button", "Delete");
+            browser.see("dialog .problem", "cannot delete resource");
+            browser.press(ESCAPE);
+        } finally {
+            signOut();
+        }
+    }
+
+    @Test
+    void keepsCredentialsFromScriptsAndOtherSites() throws IOException {
+        show("overview");
+        assertThat(browser.run("return document.cookie").asString()).isEmpty();
+        assertThat(browser.run("return Object.keys(localStorage).filter(key => key !== 'theme')"))
+                .isEmpty();
+        assertThat(
+                        browser.run(
+                                "return performance.getEntriesByType('resource').map(each => each.name)"
+                                        + ".filter(name => !name.startsWith(location.origin) || name.includes(sessionStorage.getItem('key')))"))
+                .isEmpty();
+        HttpServer other = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        other.createContext("/", exchange -> {
+            byte[] page = ("<iframe src='" + up.console() + "'></iframe>").getBytes(UTF_8);
+            exchange.getResponseHeaders().add("Content-Type", "text/html");
+            exchange.sendResponseHeaders(200, page.length);
+            exchange.getResponseBody().write(page);
+            exchange.close();
+        });
+        other.start();
+        try {
+            browser.open("http://127.0.0.1:" + other.getAddress().getPort() + "/");
+            browser.run("""
+                    const body = new Blob([JSON.stringify({ apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'forged' } })]);
+                    const url = new URL('/api/v1/namespaces', arguments[0]);
+                    return fetch(url, { method: 'POST', mode: 'no-cors', credentials: 'include', body }).then(() => 0, () => 0);
+                    """, up.console());
+            assertThat(cluster.namespaces().withName("forged").get()).isNull();
+            assertThat(browser.errors()).anyMatch(error -> error.contains("frame-ancestors"));
+        } finally {
+            other.stop(0);
+        }
+    }
+
+    @Test
+    void servesAnyClusterFromAKubeconfigWithoutThePast() {
+        Access access = Access.read(kubeconfig);
+        ConsoleExplanations explanations = new ConsoleExplanations(access, null);
+        try (LocalConsole local = new LocalConsole(
+                new LocalConsole.Cluster(access.server(), access.tls(), access.token()),
+                0,
+                (topic, query, _) -> explanations.answer(topic, query),
+                _ -> {})) {
+            browser.open(local.url().toString());
+            enter(local.newCode());
+            show("list/configmaps?ns=shop");
+            browser.see(".table tr", "kube-root-ca.crt");
+            apply(configMap("late", "{a: b}"));
+            browser.click(".table a", "late");
+            browser.click(".tabs a", "YAML");
+            replaceInEditor("a: b", "a: c");
+            browser.press(CONTROL + "s");
+            browser.click("dialog button", "Save");
+            browser.gone("dialog");
+            assertThat(data("late")).isEqualTo(Map.of("a", "c"));
+            show("object/pods/shop/talker");
+            browser.see(".verdict", "shop/talker");
+            browser.see(".badge", "Running");
+            browser.click(".tabs a", "Shell");
+            browser.click(".prompt input", "");
+            browser.press("echo in $HOSTNAME" + ENTER);
+            browser.see(".output", "in talker");
+            assertThat(browser.text("body")).doesNotContain("Timeline", "History", "Live");
+            browser.open("about:blank");
+        }
+    }
+
+    private static void show(String address) {
+        browser.run("""
+                const target = '#/' + arguments[0];
+                if (location.hash === target) return;
+                location.hash = target;
+                return new Promise(resolve => addEventListener('hashchange', () => setTimeout(resolve), { once: true }));
+                """, address);
+        browser.see("main h1", "");
+    }
+
+    private static void enter(String code) {
+        browser.click("[name=code]", "");
+        browser.press(code + ENTER);
+        browser.see(".sidebar a", "Pods");
+    }
+
+    private static void signOut() {
+        browser.click("button.user", "");
+        browser.click("dialog button", "Sign out");
+        browser.see("h1", "Sign in");
+    }
+
+    /** Selects a text as with the mouse, and types over it. */
+    private static void replaceInEditor(String old, String typed) {
+        browser.await("document.querySelector('textarea')?.value.includes(this[0])", old);
+        browser.run("""
+                const area = document.querySelector('textarea');
+                const start = area.value.indexOf(arguments[0]);
+                area.focus();
+                area.setSelectionRange(start, start + arguments[0].length);
+                """, old);
+        browser.press(typed);
+    }
+
+    private static String code(Path as) {
+        return davit("console", "code", "--kubeconfig=" + as).strip();
+    }
+
+    private static Path user(Path directory, String name, String role) {
+        Path file = directory.resolve(name);
+        davit(
+                "kubeconfig",
+                "--data=" + kubeconfig.getParent(),
+                "--user=" + name,
+                "--role=" + role,
+                "--namespace=shop",
+                "--out=" + file);
+        return file;
+    }
+
+    private static String davit(String... arguments) {
+        StringWriter said = new StringWriter();
+        PrintWriter out = new PrintWriter(said);
+        assertThat(Davit.commandLine(arguments).setOut(out).setErr(out).execute(arguments))
+                .as(said::toString)
+                .isZero();
+        return said.toString();
+    }
+
+    /** Returns the object's revision. */
+    private static long apply(String yaml) {
+        return Long.parseLong(cluster.resource("---\n" + yaml)
+                .fieldManager("setup")
+                .forceConflicts()
+                .serverSideApply()
+                .getMetadata()
+                .getResourceVersion());
+    }
+
+    private static JsonNode get(String path) {
+        try (Api api = new Api(Access.read(kubeconfig))) {
+            return api.get(path).body();
+        }
+    }
+
+    private static Map<String, String> data(String configMap) {
+        return cluster.configMaps()
+                .inNamespace("shop")
+                .withName(configMap)
+                .get()
+                .getData();
+    }
+
+    private static String configMap(String name, String data) {
+        return "{apiVersion: v1, kind: ConfigMap, metadata: {name: %s, namespace: shop}, data: %s}"
+                .formatted(name, data);
+    }
+
+    private static String deployment(String name, int replicas, String image) {
+        return """
+                {apiVersion: apps/v1, kind: Deployment, metadata: {name: %1$s, namespace: shop},
+                 spec: {replicas: %2$d, selector: {matchLabels: {app: %1$s}},
+                        template: {metadata: {labels: {app: %1$s}}, spec: {containers: [{name: app, image: %3$s}]}}}}
+                """.formatted(name, replicas, Json.quote(image));
+    }
+}
