@@ -34,7 +34,7 @@ final class Forwarder implements AutoCloseable {
     private static final int LARGEST_FRAME = 1 << 20;
 
     private final Cluster cluster;
-    private final HttpClient client;
+    private final HttpClient base;
     private final ConnectionProvider connections = ConnectionProvider.builder("davit-console")
             .maxConnections(200)
             .maxIdleTime(Duration.ofSeconds(30))
@@ -42,14 +42,9 @@ final class Forwarder implements AutoCloseable {
 
     Forwarder(Cluster cluster) {
         this.cluster = cluster;
-        HttpClient plain = HttpClient.create(connections).headers(headers -> {
-            headers.set(HttpHeaderNames.USER_AGENT, "davit-console");
-            if (!cluster.token().isEmpty()) {
-                headers.set(HttpHeaderNames.AUTHORIZATION, "Bearer " + cluster.token());
-            }
-        });
+        HttpClient plain = HttpClient.create(connections);
         SSLContext tls = cluster.tls();
-        this.client = tls == null ? plain : secured(plain, tls);
+        this.base = tls == null ? plain : secured(plain, tls);
     }
 
     private static HttpClient secured(HttpClient plain, SSLContext tls) {
@@ -69,11 +64,22 @@ final class Forwarder implements AutoCloseable {
         }
         String url = cluster.server() + visit.target();
         boolean isSocket = visit.request().requestHeaders().contains(HttpHeaderNames.UPGRADE, "websocket", true);
-        return Mono.defer(() -> isSocket ? socket(visit, url) : request(visit, url))
+        return Routes.blocking(this::authorized)
+                .flatMap(client -> isSocket ? socket(client, visit, url) : request(client, visit, url))
                 .onErrorResume(failure -> unreachable(visit, failure));
     }
 
-    private Mono<Void> request(Visit visit, String url) {
+    private HttpClient authorized() {
+        String token = cluster.token().get();
+        return base.headers(headers -> {
+            headers.set(HttpHeaderNames.USER_AGENT, "davit-console");
+            if (!token.isEmpty()) {
+                headers.set(HttpHeaderNames.AUTHORIZATION, "Bearer " + token);
+            }
+        });
+    }
+
+    private static Mono<Void> request(HttpClient client, Visit visit, String url) {
         HttpServerRequest request = visit.request();
         HttpClient.RequestSender sender = client.headers(headers -> copy(THERE, request.requestHeaders(), headers))
                 .request(request.method())
@@ -93,7 +99,7 @@ final class Forwarder implements AutoCloseable {
                 .then();
     }
 
-    private Mono<Void> socket(Visit visit, String url) {
+    private static Mono<Void> socket(HttpClient client, Visit visit, String url) {
         String protocol = visit.request().requestHeaders().get(HttpHeaderNames.SEC_WEBSOCKET_PROTOCOL, "");
         return client.websocket(WebsocketClientSpec.builder()
                         .protocols(protocol)

@@ -11,6 +11,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
@@ -39,15 +40,9 @@ public final class LocalConsole implements AutoCloseable {
      * The cluster to show.
      *
      * @param tls null for plain HTTP
-     * @param token empty without one
+     * @param token asked for each request, and may block; empty without one
      */
-    public record Cluster(URI server, @Nullable SSLContext tls, String token) {
-
-        @Override
-        public String toString() {
-            return server.toString();
-        }
-    }
+    public record Cluster(URI server, @Nullable SSLContext tls, Supplier<String> token) {}
 
     /**
      * Starts to serve.

@@ -182,7 +182,7 @@ final class Routes {
         }
     }
 
-    private static <T> Mono<T> blocking(Callable<T> work) {
+    static <T> Mono<T> blocking(Callable<T> work) {
         return Mono.fromCallable(work)
                 .subscribeOn(Schedulers.fromExecutor(
                         task -> Thread.ofVirtual().name("console").start(task)));

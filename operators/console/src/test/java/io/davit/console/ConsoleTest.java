@@ -203,7 +203,7 @@ class ConsoleTest {
                         new LocalConsole.Cluster(
                                 misnamed.url(),
                                 ClientTls.trusting(List.of(other.authority()), other.administrator()),
-                                ""),
+                                () -> ""),
                         0,
                         (_, _, _) -> Json.object(),
                         _ -> {})) {
@@ -221,7 +221,7 @@ class ConsoleTest {
     private static LocalConsole local(URI cluster, List<String> next) {
         return new LocalConsole(
                 new LocalConsole.Cluster(
-                        cluster, ClientTls.trusting(List.of(keyring.authority()), keyring.administrator()), ""),
+                        cluster, ClientTls.trusting(List.of(keyring.authority()), keyring.administrator()), () -> ""),
                 0,
                 (_, _, _) -> Json.object(),
                 next::add);

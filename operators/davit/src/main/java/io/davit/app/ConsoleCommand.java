@@ -5,8 +5,10 @@ import io.davit.app.client.Api;
 import io.davit.console.Console;
 import io.davit.console.LocalConsole;
 import java.io.PrintWriter;
+import java.time.Clock;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
@@ -38,10 +40,10 @@ final class ConsoleCommand implements Callable<Integer> {
             throw new ParameterException(spec.commandLine(), "--port must be between 0 and 65535, not " + port);
         }
         Logging.verbosity(0);
-        Access access = kubeconfig.access();
-        requireAnswer(access);
+        Supplier<Access> access = access(kubeconfig);
+        requireAnswer(access.get());
         try (LocalConsole console = start(access)) {
-            print("The console for " + access.server() + " is at " + console.url());
+            print("The console for " + access.get().server() + " is at " + console.url());
             print("Sign in with the code " + console.newCode());
             new CountDownLatch(1).await();
         }
@@ -55,7 +57,7 @@ final class ConsoleCommand implements Callable<Integer> {
             mixinStandardHelpOptions = true)
     void code(@Mixin KubeconfigOption own) {
         Logging.verbosity(0);
-        try (Api api = new Api((own.isGiven() ? own : kubeconfig).access())) {
+        try (Api api = new Api(access(own.isGiven() ? own : kubeconfig).get())) {
             Api.Answer answer = api.post(Console.CODE_PATH);
             if (!answer.ok()) {
                 throw new Problem(
@@ -67,6 +69,10 @@ final class ConsoleCommand implements Callable<Integer> {
         }
     }
 
+    private static Supplier<Access> access(KubeconfigOption option) {
+        return Access.renewing(option.file(System.getenv()), Clock.systemUTC());
+    }
+
     private static void requireAnswer(Access access) {
         try (Api api = new Api(access)) {
             Api.Answer answer = api.get("/api");
@@ -76,14 +82,17 @@ final class ConsoleCommand implements Callable<Integer> {
         }
     }
 
-    private LocalConsole start(Access access) {
+    private LocalConsole start(Supplier<Access> renewing) {
+        Access access = renewing.get();
         boolean secure = access.server().getScheme().equals("https");
-        ConsoleExplanations explanations = new ConsoleExplanations(access, null);
         try {
             return new LocalConsole(
-                    new LocalConsole.Cluster(access.server(), secure ? access.tls() : null, access.token()),
+                    new LocalConsole.Cluster(
+                            access.server(),
+                            secure ? access.tls() : null,
+                            () -> renewing.get().token()),
                     port,
-                    (topic, query, _) -> explanations.answer(topic, query),
+                    (topic, query, _) -> new ConsoleExplanations(renewing.get(), null).answer(topic, query),
                     code -> print("A browser has signed in. The next code is " + code));
         } catch (RuntimeException e) {
             if (Problem.isPortInUse(e)) {

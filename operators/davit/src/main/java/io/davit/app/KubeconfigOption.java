@@ -26,12 +26,16 @@ final class KubeconfigOption {
         return access(System.getenv());
     }
 
-    /** Of the file that was named, else the one that kubectl would use, else that of {@code davit up}. */
     Access access(Map<String, String> environment) {
+        return Access.read(file(environment));
+    }
+
+    /** The file that was named, else the one that kubectl would use, else that of {@code davit up}. */
+    Path file(Map<String, String> environment) {
         if (file != null) {
-            return Access.read(file);
+            return file;
         }
         String named = environment.getOrDefault("KUBECONFIG", "");
-        return Access.read(named.isEmpty() ? OF_UP : Path.of(named.split(File.pathSeparator, 2)[0]));
+        return named.isEmpty() ? OF_UP : Path.of(named.split(File.pathSeparator, 2)[0]);
     }
 }

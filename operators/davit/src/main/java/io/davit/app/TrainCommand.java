@@ -63,7 +63,7 @@ final class TrainCommand implements Callable<Integer> {
                 new BackupFlags().home(data),
                 false,
                 Reach.THIS_MACHINE,
-                TrainCommand::withAdministrator,
+                options -> new ConsoleFlag().addTo(withAdministrator(options)),
                 null);
         try (Launch launch = Launch.of(plan);
                 HttpClient client = client(data.resolve("pki"))) {

@@ -341,7 +341,7 @@ class ConsoleInBrowserTest {
         browser.see(".table th", "Last Verified");
         browser.click(".table a", "nightly");
         browser.click("button", "Record reconciles");
-        browser.see(".timeline li", "TriggerBackup changed");
+        browser.see(".timeline li", "Decision");
         browser.see(".simple tr", "Verified");
         browser.inspect("backup");
         browser.click(".sidebar a", "Backups");
@@ -475,7 +475,7 @@ class ConsoleInBrowserTest {
         Access access = Access.read(kubeconfig);
         ConsoleExplanations explanations = new ConsoleExplanations(access, null);
         try (LocalConsole local = new LocalConsole(
-                new LocalConsole.Cluster(access.server(), access.tls(), access.token()),
+                new LocalConsole.Cluster(access.server(), access.tls(), access::token),
                 0,
                 (topic, query, _) -> explanations.answer(topic, query),
                 _ -> {})) {

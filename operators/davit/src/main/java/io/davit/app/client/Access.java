@@ -13,11 +13,13 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
+import java.time.Clock;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -26,7 +28,7 @@ import tools.jackson.databind.node.MissingNode;
 /**
  * How to reach a server and who to be there, as the current context of a kubeconfig says.
  *
- * <p>Certificates and tokens are read, embedded or from files; programs that hand out credentials are not run.
+ * <p>Certificates and tokens are read, embedded or from files; only {@link #renewing} runs programs that hand out credentials.
  *
  * @param authorities whom to trust; none for those that the JDK trusts
  * @param insecure whether any certificate is trusted
@@ -56,6 +58,22 @@ public record Access(
     }
 
     /**
+     * For a command that runs for long. Where the user has a credential plugin, the supplier runs it: at first, and when its credentials expire.
+     *
+     * @throws ClientException when the file is missing or its current context is not whole; the supplier throws it when the plugin fails
+     */
+    public static Supplier<Access> renewing(Path kubeconfig, Clock clock) {
+        Reading reading = new Reading(kubeconfig, parse(kubeconfig));
+        JsonNode exec = reading.currentUser().path("exec");
+        if (!exec.isObject()) {
+            Access access = reading.access();
+            return () -> access;
+        }
+        CredentialPlugin plugin = new CredentialPlugin(exec, kubeconfig, clock);
+        return () -> reading.accessAs(plugin.user());
+    }
+
+    /**
      * All users of a kubeconfig, by their names. The one of the current context is {@code *}, too, unless another one is called so.
      *
      * @throws ClientException when the file is missing, or what it says of one of them cannot be used
@@ -81,15 +99,27 @@ public record Access(
     private record Reading(Path file, JsonNode root) {
 
         Access access() {
+            JsonNode user = currentUser();
+            requireNoProgram(user);
+            return accessAs(user);
+        }
+
+        JsonNode currentUser() {
+            return entry("users", "user", currentContext().path("user").asString(""));
+        }
+
+        private JsonNode currentContext() {
             String name = root.path("current-context").asString("");
             if (name.isEmpty()) {
                 throw problem("has no current-context");
             }
-            JsonNode context = entry("contexts", "context", name);
+            return entry("contexts", "context", name);
+        }
+
+        Access accessAs(JsonNode user) {
+            JsonNode context = currentContext();
             JsonNode cluster =
                     entry("clusters", "cluster", context.path("cluster").asString(""));
-            JsonNode user = entry("users", "user", context.path("user").asString(""));
-            requireNoProgram(user);
             return new Access(
                     server(cluster),
                     authorities(cluster),
