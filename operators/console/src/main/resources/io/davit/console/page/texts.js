@@ -183,6 +183,7 @@ export const t = {
     peak: value => `peak ${value}`,
     summary: (title, last, least, most, since) => `${title}: ${last}, between ${least} and ${most} since ${since}`,
     none: reason => `No metrics: ${reason}`,
+    noServer: 'the cluster does not serve metrics.k8s.io.',
     notThen: 'Usage is sampled while the console is open, and there is no sample of this moment.',
   },
 

@@ -122,7 +122,7 @@ export function useObject(kind, namespace, name, at) {
       setState({ object, at });
       if (at || !kind.verbs.includes('watch')) return;
       const query = { fieldSelector: `metadata.name=${name.replace(/[\\,=]/g, '\\$&')}` };
-      await watch(pathOf(kind, namespace), { query, signal }, (type, next) => {
+      await watch(pathOf(kind, namespace), { query, revision: '0', signal }, (type, next) => {
         setState({ object: type === 'DELETED' ? undefined : next });
         return next.metadata.resourceVersion;
       }).catch(unlessForbidden);

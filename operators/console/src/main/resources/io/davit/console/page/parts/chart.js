@@ -62,7 +62,7 @@ export function Usage({ path, limits = {} }) {
   const shown = samples.filter(each => each.time <= until);
   const chart = (resource, format) => html`<${Chart} title=${t.usage[resource]} format=${format} until=${until} holds=${SAMPLE_HOLDS} limit=${limits[resource]}
     points=${shown.map(each => [each.time, each[resource]])} />`;
-  const reason = route.get().at ? t.usage.notThen : error ? t.usage.none(error.message) : t.loading;
+  const reason = route.get().at ? t.usage.notThen : error ? t.usage.none(error.code === 404 && !error.reason ? t.usage.noServer : error.message) : t.loading;
   return html`<${Card} title=${t.usage.title} wide>
     ${shown.length ? html`<div class="charts">${chart('cpu', cores)}${chart('memory', bytes)}</div>` : html`<${Quiet}>${reason}<//>`}
   <//>`;
