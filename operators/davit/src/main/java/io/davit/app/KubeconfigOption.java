@@ -18,16 +18,24 @@ final class KubeconfigOption {
             description = "How to reach the server (default: $KUBECONFIG, else .davit/kubeconfig).")
     private @Nullable Path file;
 
+    boolean isGiven() {
+        return file != null;
+    }
+
     Access access() {
         return access(System.getenv());
     }
 
-    /** Of the file that was named, else the one that kubectl would use, else that of {@code davit up}. */
     Access access(Map<String, String> environment) {
+        return Access.readAsKubectl(file(environment));
+    }
+
+    /** The file that was named, else the one that kubectl would use, else that of {@code davit up}. */
+    Path file(Map<String, String> environment) {
         if (file != null) {
-            return Access.readAsKubectl(file);
+            return file;
         }
         String named = environment.getOrDefault("KUBECONFIG", "");
-        return Access.readAsKubectl(named.isEmpty() ? OF_UP : Path.of(named.split(File.pathSeparator, 2)[0]));
+        return named.isEmpty() ? OF_UP : Path.of(named.split(File.pathSeparator, 2)[0]);
     }
 }

@@ -51,7 +51,7 @@ final class PeerFlags {
             return null;
         }
         if (!peer.contains("://")) {
-            Access access = Access.read(Path.of(peer));
+            Access access = Access.readAsKubectl(Path.of(peer));
             String authority =
                     access.insecure() || access.authorities().isEmpty() ? null : Pem.certificates(access.authorities());
             return new BenchOptions.Peer(

@@ -13,12 +13,16 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -27,7 +31,7 @@ import tools.jackson.databind.node.MissingNode;
 /**
  * How to reach a server and who to be there, as the current context of a kubeconfig says.
  *
- * <p>Certificates and tokens are read, embedded or from files; programs that hand out credentials are run only by {@link #readAsKubectl}.
+ * <p>Certificates and tokens are read, embedded or from files; programs that hand out credentials are run only by {@link #readAsKubectl} and {@link #renewing}.
  *
  * @param authorities whom to trust; none for those that the JDK trusts
  * @param insecure whether any certificate is trusted
@@ -43,6 +47,10 @@ public record Access(
         String token,
         String namespace) {
 
+    private static final Duration RENEW_BEFORE = Duration.ofSeconds(10);
+
+    private record Expiring(Access access, Instant expires) {}
+
     public Access {
         authorities = List.copyOf(authorities);
     }
@@ -53,12 +61,27 @@ public record Access(
 
     /** @throws ClientException when the file is missing or its current context is not whole */
     public static Access read(Path kubeconfig) {
-        return new Reading(kubeconfig, parse(kubeconfig)).access(false);
+        return new Reading(kubeconfig, parse(kubeconfig)).access(false).access();
     }
 
     /** The same for a command that a user has typed: the kubeconfig's credential plugin is run, once. */
     public static Access readAsKubectl(Path kubeconfig) {
-        return new Reading(kubeconfig, parse(kubeconfig)).access(true);
+        return new Reading(kubeconfig, parse(kubeconfig)).access(true).access();
+    }
+
+    /** For a command that runs for long: the supplier reads the file at first, and again when the credentials of its plugin expire. */
+    public static Supplier<Access> renewing(Path kubeconfig, Clock clock) {
+        return new Supplier<>() {
+            private @Nullable Expiring known;
+
+            @Override
+            public synchronized Access get() {
+                if (known == null || clock.instant().plus(RENEW_BEFORE).isAfter(known.expires())) {
+                    known = new Reading(kubeconfig, parse(kubeconfig)).access(true);
+                }
+                return known.access();
+            }
+        };
     }
 
     /**
@@ -113,7 +136,7 @@ public record Access(
 
     private record Reading(Path file, JsonNode root) {
 
-        Access access(boolean runsPlugin) {
+        Expiring access(boolean runsPlugin) {
             String name = root.path("current-context").asString("");
             if (name.isEmpty()) {
                 throw problem("has no current-context");
@@ -122,17 +145,21 @@ public record Access(
             JsonNode cluster =
                     entry("clusters", "cluster", context.path("cluster").asString(""));
             JsonNode user = entry("users", "user", context.path("user").asString(""));
+            Instant expires = Instant.MAX;
             if (runsPlugin && user.hasNonNull("exec")) {
-                user = CredentialPlugin.run(user.path("exec"), cluster, file);
+                CredentialPlugin.Answer answer = CredentialPlugin.run(user.path("exec"), cluster, file);
+                user = answer.user();
+                expires = answer.expires();
             }
             requireNoProgram(user);
-            return new Access(
+            Access access = new Access(
                     server(cluster),
                     authorities(cluster),
                     cluster.path("insecure-skip-tls-verify").asBoolean(false),
                     credential(user),
                     token(user),
                     context.path("namespace").asString("default"));
+            return new Expiring(access, expires);
         }
 
         private void requireNoProgram(JsonNode user) {

@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -29,8 +31,15 @@ final class CredentialPlugin {
 
     private CredentialPlugin() {}
 
-    /** What the program hands out, in the form of a kubeconfig's user. */
-    static JsonNode run(JsonNode exec, JsonNode cluster, Path kubeconfig) {
+    /**
+     * What the program hands out.
+     *
+     * @param user in the form of a kubeconfig's user
+     * @param expires {@link Instant#MAX} where it does not say
+     */
+    record Answer(JsonNode user, Instant expires) {}
+
+    static Answer run(JsonNode exec, JsonNode cluster, Path kubeconfig) {
         String command = exec.path("command").asString("");
         String plugin = "the credential plugin \"" + command + "\" of the kubeconfig " + kubeconfig;
         if (exec.path("interactiveMode").asString("").equals("Always")) {
@@ -47,7 +56,7 @@ final class CredentialPlugin {
                     e);
         }
         try {
-            return user(
+            return read(
                     CompletableFuture.supplyAsync(() -> output(process, plugin), Thread::startVirtualThread)
                             .orTimeout(MINUTES, TimeUnit.MINUTES)
                             .join(),
@@ -97,7 +106,7 @@ final class CredentialPlugin {
         }
     }
 
-    private static JsonNode user(byte[] answer, String plugin) {
+    private static Answer read(byte[] answer, String plugin) {
         JsonNode status;
         try {
             status = Json.parse(answer).path("status");
@@ -108,10 +117,16 @@ final class CredentialPlugin {
                 && !(status.hasNonNull("clientCertificateData") && status.hasNonNull("clientKeyData"))) {
             throw new ClientException(plugin + " answered with neither a token nor a certificate and its key");
         }
-        return Json.object()
+        JsonNode user = Json.object()
                 .put("token", status.path("token").asString(""))
                 .put("client-certificate-data", base64(status.path("clientCertificateData")))
                 .put("client-key-data", base64(status.path("clientKeyData")));
+        String expires = status.path("expirationTimestamp").asString("");
+        try {
+            return new Answer(user, expires.isEmpty() ? Instant.MAX : Instant.parse(expires));
+        } catch (DateTimeParseException e) {
+            throw new ClientException(plugin + " answered with an expirationTimestamp that is no time", e);
+        }
     }
 
     private static String base64(JsonNode pem) {

@@ -6,6 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -29,6 +34,20 @@ class CredentialPluginTest {
         assertThat(directory.resolve("login.request"))
                 .content()
                 .contains("\"interactive\":false", "https://127.0.0.1:1");
+    }
+
+    @Test
+    void isRunAgainOnlyWhenItsTokenExpires() throws IOException {
+        AtomicReference<Instant> now = new AtomicReference<>(Instant.parse("2026-01-01T00:00:00Z"));
+        InstantSource time = now::get;
+        Supplier<Access> access = Access.renewing(kubeconfig("""
+                echo '{"status": {"token": "'$$'", "expirationTimestamp": "2026-01-01T01:00:00Z"}}'"""), time.withZone(ZoneOffset.UTC));
+
+        String first = access.get().token();
+        assertThat(access.get().token()).isEqualTo(first);
+
+        now.set(Instant.parse("2026-01-01T01:00:00Z"));
+        assertThat(access.get().token()).isNotEqualTo(first);
     }
 
     @Test
