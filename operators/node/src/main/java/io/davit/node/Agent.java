@@ -19,22 +19,44 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Looks after pods that have been given to a node here. */
-final class Agent {
+public final class Agent {
 
     private static final String JSON = "application/json";
     private static final String MERGE = "application/merge-patch+json";
     private static final String NAME = "kubelet";
 
     private final Cluster cluster;
-    private final NodeClients clients;
+    private final Function<String, NodeClients.NodeClient> clients;
     private final ContainerRuntime runtime;
 
-    Agent(Cluster cluster, NodeClients clients, ContainerRuntime runtime) {
+    Agent(Cluster cluster, Function<String, NodeClients.NodeClient> clients, ContainerRuntime runtime) {
         this.cluster = cluster;
         this.clients = clients;
         this.runtime = runtime;
+    }
+
+    /** The agent of one node, for a client that is logged in as that node and a runtime that assigns pod addresses. */
+    public static Agent ofNode(Cluster cluster, ContainerRuntime runtime) {
+        NodeClients.NodeClient own = new NodeClients.NodeClient(cluster.api(), cluster.events());
+        return new Agent(cluster, any -> own, runtime);
+    }
+
+    /** Brings a pod to the state that its spec asks for, and reports its status. */
+    public Next attend(Pod pod, String nodeAddress) {
+        return attend(pod, reported(pod, nodeAddress));
+    }
+
+    /** Makes a pod fail whose containers have been stopped. */
+    public void end(Pod pod, String nodeAddress, End why) {
+        end(pod, reported(pod, nodeAddress), why);
+    }
+
+    private static PodLife.Addresses reported(Pod pod, String nodeAddress) {
+        String own = pod.getStatus() == null ? null : pod.getStatus().getPodIP();
+        return new PodLife.Addresses(nodeAddress, own == null ? "" : own);
     }
 
     Next attend(Pod pod, PodLife.Addresses addresses) {
@@ -55,7 +77,7 @@ final class Agent {
     }
 
     /** Has a pod fail before it began. */
-    Next reject(Pod pod, Rejection rejection) {
+    public Next reject(Pod pod, Rejection rejection) {
         PodStatus status = new PodStatusBuilder(pod.getStatus())
                 .withPhase("Failed")
                 .withReason(rejection.reason())
@@ -111,7 +133,7 @@ final class Agent {
     }
 
     private NodeClients.NodeClient client(Pod pod) {
-        return clients.of(pod.getSpec().getNodeName());
+        return clients.apply(pod.getSpec().getNodeName());
     }
 
     private ApiClient api(Pod pod) {

@@ -95,7 +95,9 @@ final class ContainerLife {
                 }
             } else if (end.isPresent() && !isRestarted(end.get(), restarts)) {
                 return status;
-            } else if (end.isPresent() && now.isBefore(restart(status, end.get()))) {
+            } else if (end.isPresent()
+                    && !pause(status, end.get()).isZero()
+                    && now.isBefore(restart(status, end.get()))) {
                 return backingOff(container, status, end.get());
             } else {
                 ContainerStatus begun = start(container, status, end);
@@ -113,7 +115,7 @@ final class ContainerLife {
         if (status.getState().getRunning() == null) {
             return status;
         }
-        diary.tell(News.normal("Killing", "Stopping container " + container.getName()));
+        tellForRuntime(News.normal("Killing", "Stopping container " + container.getName()));
         Ended end = runtime.stop(pod, container, asked, deadline);
         if (end.at().isAfter(now)) {
             diary.lookAt(end.at());
@@ -128,33 +130,41 @@ final class ContainerLife {
         if (lack.isPresent()) {
             return refused(container, status, new Refused("CreateContainerConfigError", lack.get()));
         }
-        return switch (runtime.start(pod, container, now)) {
+        int attempt = before.isPresent() ? status.getRestartCount() + 1 : status.getRestartCount();
+        return switch (runtime.start(pod, container, attempt, now)) {
             case Preparing preparing -> {
                 diary.lookAt(preparing.done());
                 yield status;
             }
             case Refused refused -> refused(container, status, refused);
             case Started started -> {
-                diary.tell(News.normal(
+                tellForRuntime(News.normal(
                         "Pulled",
                         "Container image \"%s\" already present on machine and can be accessed by the pod"
                                 .formatted(container.getImage())));
-                diary.tell(News.normal("Created", "Container created"));
-                diary.tell(News.normal("Started", "Container started"));
+                tellForRuntime(News.normal("Created", "Container created"));
+                tellForRuntime(News.normal("Started", "Container started"));
                 yield new ContainerStatusBuilder(status)
                         .withContainerID(started.id())
-                        .withImageID(container.getImage())
-                        .withRestartCount(before.isPresent() ? status.getRestartCount() + 1 : status.getRestartCount())
+                        .withImage(container.getImage())
+                        .withImageID(started.imageId())
+                        .withRestartCount(attempt)
                         .withLastState(before.map(end -> new ContainerStateBuilder()
                                         .withTerminated(end)
                                         .build())
                                 .orElse(status.getLastState()))
                         .withState(new ContainerStateBuilder()
-                                .withNewRunning(text(now))
+                                .withNewRunning(text(started.at()))
                                 .build())
                         .build();
             }
         };
+    }
+
+    private void tellForRuntime(News news) {
+        if (!runtime.recordsEvents()) {
+            diary.tell(news);
+        }
     }
 
     /** Somebody may be about to create what a pod waits for: so the first tries come soon, each as late again as the last. */
@@ -183,8 +193,8 @@ final class ContainerLife {
                     .build();
         }
         if (pull) {
-            diary.tell(News.normal("Pulling", "Pulling image \"%s\"".formatted(container.getImage())));
-            diary.tell(News.warning(
+            tellForRuntime(News.normal("Pulling", "Pulling image \"%s\"".formatted(container.getImage())));
+            tellForRuntime(News.warning(
                     FAILED, "Failed to pull image \"%s\": %s".formatted(container.getImage(), refused.message())));
         } else if (refused.reason().equals(BAD_NAME)) {
             diary.tell(News.warning("InspectFailed", refused.message()));
@@ -202,6 +212,7 @@ final class ContainerLife {
         terminated.setContainerID(status.getContainerID());
         terminated.setExitCode(end.exitCode());
         terminated.setReason(end.reason());
+        end.message().ifPresent(terminated::setMessage);
         terminated.setStartedAt(status.getState().getRunning().getStartedAt());
         terminated.setFinishedAt(text(end.at()));
         return new ContainerStatusBuilder(status)

@@ -18,8 +18,31 @@ public interface ContainerRuntime {
     /** Name and version, such as {@code containerd://2.1.0}. */
     String version();
 
-    /** Starts a container for the first time, or again. */
-    Start start(Pod pod, Container container, Instant now);
+    /** Whether it records the Events about pulls, starts and stops itself, when they happen. */
+    default boolean recordsEvents() {
+        return false;
+    }
+
+    /**
+     * Makes sure that the pod has its volumes and its sandbox.
+     *
+     * @param proposed the pod's address if the runtime assigns none
+     */
+    default Sandbox sandbox(Pod pod, String proposed) {
+        return new Prepared(proposed);
+    }
+
+    /** Whether a container ran in the pod's current sandbox. Init containers run again in a new one. */
+    default boolean isInSandbox(Pod pod, ContainerStatus reported) {
+        return true;
+    }
+
+    /**
+     * Starts a container for the first time, or again. A start whose status was never reported is asked for again with the same attempt.
+     *
+     * @param attempt the restart count that the container will have
+     */
+    Start start(Pod pod, Container container, int attempt, Instant now);
 
     /** How a container is that was started. */
     State look(Pod pod, Container container, ContainerStatus reported, Instant now);
@@ -33,10 +56,18 @@ public interface ContainerRuntime {
      */
     Ended stop(Pod pod, Container container, Instant asked, Instant deadline);
 
+    /** The state of a pod's volumes and sandbox. */
+    sealed interface Sandbox {}
+
+    record Prepared(String address) implements Sandbox {}
+
+    /** @param reason of the Event, such as {@code FailedMount} */
+    record Unprepared(String reason, String message) implements Sandbox {}
+
     /** What became of an attempt to start a container. */
     sealed interface Start {}
 
-    record Started(String id) implements Start {}
+    record Started(String id, String imageId, Instant at) implements Start {}
 
     /** Not yet: something has to be fetched or made ready first. */
     record Preparing(Instant done) implements Start {}
@@ -67,7 +98,10 @@ public interface ContainerRuntime {
     record Unhealthy(String name, Probe probe, int failures, String complaint, Instant at) implements State {}
 
     /** @param reason {@code Completed}, {@code Error} or {@code OOMKilled} */
-    record Ended(int exitCode, String reason, Instant at) implements State {
+    record Ended(int exitCode, String reason, Instant at, Optional<String> message) implements State {
+        public Ended(int exitCode, String reason, Instant at) {
+            this(exitCode, reason, at, Optional.empty());
+        }
 
         public static Ended with(int exitCode, Instant at) {
             return new Ended(exitCode, exitCode == 0 ? "Completed" : "Error", at);

@@ -13,13 +13,7 @@ import io.fabric8.kubernetes.api.model.NodeBuilder;
 import io.fabric8.kubernetes.api.model.NodeCondition;
 import io.fabric8.kubernetes.api.model.NodeConditionBuilder;
 import io.fabric8.kubernetes.api.model.Taint;
-import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
-import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
-import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
-import java.time.ZoneOffset;
-import java.time.ZonedDateTime;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -35,9 +29,7 @@ import org.jspecify.annotations.Nullable;
 final class Heartbeat {
 
     private static final String JSON = "application/json";
-    private static final String MERGE = "application/merge-patch+json";
     private static final String MANAGER = "?fieldManager=kubelet";
-    private static final String NAMESPACE = "kube-node-lease";
     private static final Duration USUAL = Duration.ofSeconds(10);
 
     /** A thousand nodes would otherwise keep a processor busy with nothing else. */
@@ -81,7 +73,7 @@ final class Heartbeat {
         } else if (present == null) {
             return Next.after(interval);
         }
-        renew(machine);
+        NodeLease.renew(api(machine), machine.name(), interval, cluster.now());
         return Next.after(interval);
     }
 
@@ -169,32 +161,5 @@ final class Heartbeat {
                                 .build())
                         .orElse(wanted))
                 .toList();
-    }
-
-    private void renew(Machine machine) {
-        Kind<Lease> kind = Kind.of(Lease.class);
-        ZonedDateTime now = cluster.now().truncatedTo(ChronoUnit.MICROS).atZone(ZoneOffset.UTC);
-        Lease lease = new LeaseBuilder()
-                .withNewMetadata()
-                .withNamespace(NAMESPACE)
-                .withName(machine.name())
-                .endMetadata()
-                .withNewSpec()
-                .withHolderIdentity(machine.name())
-                .withLeaseDurationSeconds((int) interval.multipliedBy(4).toSeconds())
-                .withRenewTime(now)
-                .endSpec()
-                .build();
-        try {
-            ObjectNode renewal = JsonNodeFactory.instance.objectNode();
-            renewal.set("spec", api(machine).valueTree(lease.getSpec()));
-            api(machine).tell("PATCH", kind.path(NAMESPACE, machine.name()) + MANAGER, MERGE, renewal);
-        } catch (KubernetesClientException e) {
-            if (e.getCode() != 404) {
-                throw e;
-            }
-            String all = "/apis/coordination.k8s.io/v1/namespaces/" + NAMESPACE + "/leases";
-            api(machine).tell("POST", all + MANAGER, JSON, lease);
-        }
     }
 }

@@ -146,7 +146,7 @@ public final class Nodes implements Controller {
         NodeClients clients = new NodeClients(cluster, accounts);
         Front front = Front.open(cluster, clients, runtime, pods, isHere);
         Heartbeat heartbeat = new Heartbeat(cluster, clients, nodes, runtime, front, machines.size());
-        Agent agent = new Agent(cluster, clients, runtime);
+        Agent agent = new Agent(cluster, clients::of, runtime);
         AddressBook addresses = new AddressBook(machines, pods);
         Admission admission = new Admission(pods, nodes);
         Evictions evictions =

@@ -17,6 +17,7 @@ import io.fabric8.kubernetes.api.model.PodStatusBuilder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -41,22 +42,23 @@ final class PodLife {
     private final Diary diary = new Diary();
     private final ContainerLife containers;
 
-    private final Needs needs;
+    private final ContainerRuntime runtime;
 
     private PodLife(Pod pod, Addresses addresses, ContainerRuntime runtime, Needs needs, Instant now) {
         this.pod = pod;
         this.spec = pod.getSpec();
         this.now = now;
-        this.needs = needs;
+        this.runtime = runtime;
         this.containers = new ContainerLife(addressed(pod, addresses), runtime, needs, now, diary);
     }
 
     /** The pod with the address that it is about to get. */
     private static Pod addressed(Pod pod, Addresses addresses) {
-        return pod.getStatus() != null && pod.getStatus().getPodIP() != null
+        return pod.getStatus() != null && addresses.pod().equals(pod.getStatus().getPodIP())
                 ? pod
                 : new PodBuilder(pod)
                         .editOrNewStatus()
+                        .withHostIP(addresses.node())
                         .withPodIP(addresses.pod())
                         .endStatus()
                         .build();
@@ -74,15 +76,37 @@ final class PodLife {
     record Addresses(String node, String pod) {}
 
     static Outcome of(Pod pod, Addresses addresses, ContainerRuntime runtime, Needs needs, Instant now) {
-        PodLife life = new PodLife(pod, addresses, runtime, needs, now);
         PodStatus reported = Objects.requireNonNullElseGet(pod.getStatus(), PodStatus::new);
         boolean deleted = pod.getMetadata().getDeletionTimestamp() != null;
         if (isFinal(reported.getPhase())) {
             return new Outcome(reported, List.of(), Optional.empty(), deleted);
         }
-        PodStatus status = deleted ? life.end(reported) : life.run(reported, addresses);
-        boolean over = deleted && statuses(status).noneMatch(PodLife::isRunning);
-        return new Outcome(status, life.diary.news(), life.diary.next(), over);
+        if (deleted) {
+            PodLife life = new PodLife(pod, addresses, runtime, needs, now);
+            PodStatus status = life.end(reported);
+            return life.outcome(status, statuses(status).noneMatch(PodLife::isRunning));
+        }
+        List<News> lacks = new ArrayList<>();
+        if (reported.getPodIP() == null) {
+            needs.volumes(pod).forEach(lack -> lacks.add(News.warning("FailedMount", lack)));
+        }
+        if (lacks.isEmpty()) {
+            switch (runtime.sandbox(pod, addresses.pod())) {
+                case ContainerRuntime.Prepared(String address) -> {
+                    Addresses given = new Addresses(addresses.node(), address);
+                    PodLife life = new PodLife(pod, given, runtime, needs, now);
+                    return life.outcome(life.runContainers(reported, given), false);
+                }
+                case ContainerRuntime.Unprepared(String reason, String message) ->
+                    lacks.add(News.warning(reason, message));
+            }
+        }
+        PodLife life = new PodLife(pod, addresses, runtime, needs, now);
+        return life.outcome(life.waitForSandbox(reported, addresses, lacks), false);
+    }
+
+    private Outcome outcome(PodStatus status, boolean over) {
+        return new Outcome(status, diary.news(), diary.next(), over);
     }
 
     /** Ends a pod at once, as its node has decided. */
@@ -99,19 +123,25 @@ final class PodLife {
                         life.stop(life.spec.getInitContainers(), reported.getInitContainerStatuses(), now, now))
                 .withContainerStatuses(life.stop(life.spec.getContainers(), reported.getContainerStatuses(), now, now))
                 .build();
-        status.setConditions(PodConditions.disrupted(pod, status, why.disruption(), now));
+        status.setConditions(
+                why.disruption().isEmpty()
+                        ? PodConditions.of(pod, status, true, now)
+                        : PodConditions.disrupted(pod, status, why.disruption(), now));
         return new Outcome(status, life.diary.news(), Optional.empty(), false);
     }
 
-    private PodStatus run(PodStatus reported, Addresses addresses) {
-        List<String> lacks = reported.getPodIP() == null ? needs.volumes(pod) : List.of();
-        return lacks.isEmpty() ? runContainers(reported, addresses) : waitForVolumes(reported, addresses, lacks);
-    }
-
-    /** It has no sandbox yet, and so no address. */
-    private PodStatus waitForVolumes(PodStatus reported, Addresses addresses, List<String> lacks) {
-        lacks.forEach(lack -> diary.tell(News.warning("FailedMount", lack)));
+    /** It has no sandbox yet, and so no address; or it has lost its sandbox, and its containers with it. */
+    private PodStatus waitForSandbox(PodStatus reported, Addresses addresses, List<News> lacks) {
+        lacks.forEach(diary::tell);
         diary.lookAt(ContainerLife.nextTry(pod, now, LONGEST_PAUSE));
+        if (reported.getPodIP() != null) {
+            PodStatus status = new PodStatusBuilder(reported)
+                    .withInitContainerStatuses(observe(spec.getInitContainers(), reported.getInitContainerStatuses()))
+                    .withContainerStatuses(observe(spec.getContainers(), reported.getContainerStatuses()))
+                    .build();
+            status.setConditions(PodConditions.of(pod, status, !"Pending".equals(status.getPhase()), now));
+            return status;
+        }
         List<ContainerStatus> first = spec.getInitContainers().stream()
                 .map(container -> ContainerLife.waiting(container, INITIALIZING))
                 .toList();
@@ -131,13 +161,29 @@ final class PodLife {
     }
 
     private PodStatus runContainers(PodStatus reported, Addresses addresses) {
-        List<ContainerStatus> first = initialize(reported.getInitContainerStatuses());
-        boolean initialized = isInitialized(first);
+        boolean begun = reported.getContainerStatuses().stream()
+                .anyMatch(status -> !hasNeverRun(status)
+                        && (spec.getRestartPolicy().equals(NEVER) || runtime.isInSandbox(pod, status)));
+        boolean complete = isComplete(reported.getContainerStatuses());
+        List<ContainerStatus> first =
+                complete ? reported.getInitContainerStatuses() : initialize(reported.getInitContainerStatuses(), begun);
+        boolean initialized = begun || complete || isInitialized(first);
         List<ContainerStatus> main = new ArrayList<>();
         for (Container container : spec.getContainers()) {
             ContainerStatus status = find(reported.getContainerStatuses(), container)
-                    .orElseGet(() -> ContainerLife.waiting(container, first.isEmpty() ? CREATING : INITIALIZING));
-            main.add(initialized ? containers.advance(container, status, spec.getRestartPolicy()) : status);
+                    .orElseGet(() -> ContainerLife.waiting(
+                            container, spec.getInitContainers().isEmpty() ? CREATING : INITIALIZING));
+            main.add(
+                    initialized
+                            ? containers.advance(container, status, spec.getRestartPolicy())
+                            : observe(container, status));
+        }
+        if (isComplete(main)) {
+            Instant asked = lastEnd(main);
+            first = stopInReverse(
+                    first,
+                    asked,
+                    asked.plusSeconds(Objects.requireNonNullElse(spec.getTerminationGracePeriodSeconds(), 0L)));
         }
         List<ContainerStatus> debugging = new ArrayList<>();
         for (EphemeralContainer each : spec.getEphemeralContainers()) {
@@ -165,20 +211,65 @@ final class PodLife {
         return status;
     }
 
-    /** One after the other: an ordinary one has to succeed, a sidecar only to start, before the next begins. */
-    private List<ContainerStatus> initialize(List<ContainerStatus> reported) {
+    /** Sees a running container end, and starts none. */
+    private ContainerStatus observe(Container container, ContainerStatus status) {
+        return isRunning(status) ? containers.advance(container, status, NEVER) : status;
+    }
+
+    private List<ContainerStatus> observe(List<Container> all, List<ContainerStatus> reported) {
+        return all.stream()
+                .flatMap(container -> find(reported, container).map(status -> observe(container, status)).stream())
+                .toList();
+    }
+
+    /** Whether all main containers have ended and none will restart. */
+    private boolean isComplete(List<ContainerStatus> main) {
+        String policy = spec.getRestartPolicy();
+        return !main.isEmpty()
+                && !policy.equals(ALWAYS)
+                && main.stream()
+                        .allMatch(status -> exit(status)
+                                .filter(code -> code == 0 || policy.equals(NEVER))
+                                .isPresent());
+    }
+
+    private static Instant lastEnd(List<ContainerStatus> ended) {
+        return ended.stream()
+                .map(status -> Instant.parse(status.getState().getTerminated().getFinishedAt()))
+                .max(Comparator.naturalOrder())
+                .orElseThrow();
+    }
+
+    /**
+     * One after the other: an ordinary one has to succeed, a sidecar only to start, before the next begins.
+     *
+     * @param begun whether main containers have run in this sandbox: a sidecar that restarts then holds up nothing
+     */
+    private List<ContainerStatus> initialize(List<ContainerStatus> reported, boolean begun) {
         List<ContainerStatus> statuses = new ArrayList<>();
         boolean mayBegin = true;
         for (Container container : spec.getInitContainers()) {
             ContainerStatus status =
                     find(reported, container).orElseGet(() -> ContainerLife.waiting(container, INITIALIZING));
-            if (mayBegin) {
-                status = containers.advance(container, status, restarts(container));
+            if (!begun && mustRunAgain(container, status)) {
+                int restarts = status.getRestartCount();
+                status = ContainerLife.waiting(container, INITIALIZING);
+                status.setRestartCount(restarts + 1);
             }
+            status = mayBegin || begun
+                    ? containers.advance(container, status, restarts(container))
+                    : observe(container, status);
             statuses.add(status);
             mayBegin &= isDone(container, status);
         }
         return statuses;
+    }
+
+    private boolean mustRunAgain(Container init, ContainerStatus status) {
+        return !isSidecar(init)
+                && isDone(init, status)
+                && !spec.getRestartPolicy().equals(NEVER)
+                && !runtime.isInSandbox(pod, status);
     }
 
     private String restarts(Container init) {
@@ -211,7 +302,7 @@ final class PodLife {
             return "Pending";
         }
         boolean ended = main.stream().allMatch(status -> status.getState().getTerminated() != null);
-        if (!ended || spec.getRestartPolicy().equals(ALWAYS)) {
+        if (!ended || spec.getRestartPolicy().equals(ALWAYS) || first.stream().anyMatch(PodLife::isRunning)) {
             return "Running";
         }
         return ended(main);
@@ -230,7 +321,7 @@ final class PodLife {
         boolean alone = main.stream().noneMatch(PodLife::isRunning);
         List<ContainerStatus> first = reported.getInitContainerStatuses();
         if (alone) {
-            first = stop(spec.getInitContainers(), first, asked, deadline);
+            first = stopInReverse(first, asked, deadline);
         }
         boolean over = alone && first.stream().noneMatch(PodLife::isRunning);
         if (!over || main.isEmpty()) {
@@ -243,6 +334,18 @@ final class PodLife {
                 .build();
         status.setConditions(PodConditions.of(pod, status, true, now));
         return status;
+    }
+
+    /** Stops init containers, each when those after it have ended. */
+    private List<ContainerStatus> stopInReverse(List<ContainerStatus> reported, Instant asked, Instant deadline) {
+        List<ContainerStatus> statuses = new ArrayList<>();
+        for (Container container : spec.getInitContainers().reversed()) {
+            boolean waits = statuses.stream().anyMatch(PodLife::isRunning);
+            find(reported, container)
+                    .ifPresent(status ->
+                            statuses.addFirst(waits ? status : containers.stop(container, status, asked, deadline)));
+        }
+        return statuses;
     }
 
     private List<ContainerStatus> stop(

@@ -11,8 +11,14 @@ import java.util.function.Supplier;
  * @param err the same as {@code out} on a terminal
  * @param terminal whether a person sits there, whose keys come one by one
  * @param size of the terminal as it is now
+ * @param input whether the client has asked for stdin
  */
-public record Streams(InputStream in, OutputStream out, OutputStream err, boolean terminal, Supplier<Size> size) {
+public record Streams(
+        InputStream in, OutputStream out, OutputStream err, boolean terminal, Supplier<Size> size, boolean input) {
+
+    public Streams(InputStream in, OutputStream out, OutputStream err, boolean terminal, Supplier<Size> size) {
+        this(in, out, err, terminal, size, true);
+    }
 
     /** In characters. */
     public record Size(int width, int height) {

@@ -2,6 +2,7 @@ package io.davit.node.access;
 
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
+import java.util.Optional;
 
 /** What containers use at one moment. */
 @FunctionalInterface
@@ -9,6 +10,11 @@ public interface Usage {
 
     /** Of a container that runs. */
     Amount of(Pod pod, Container container);
+
+    /** Of the whole machine; empty where only pods use anything. */
+    default Optional<Amount> ofNode() {
+        return Optional.empty();
+    }
 
     /** Processor time in billionths of a core, and memory in bytes. */
     record Amount(long nanoCores, long bytes) {

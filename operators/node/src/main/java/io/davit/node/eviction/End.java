@@ -5,7 +5,7 @@ package io.davit.node.eviction;
  *
  * @param reason of the pod's status, and of its Event
  * @param message of both
- * @param disruption the message of the pod's condition {@code DisruptionTarget}
+ * @param disruption the message of the pod's condition {@code DisruptionTarget}; empty if the end is no disruption
  */
 public record End(String reason, String message, String disruption) {
 

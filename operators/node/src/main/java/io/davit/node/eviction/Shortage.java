@@ -60,8 +60,14 @@ public record Shortage(String resource, Optional<String> threshold) {
 
     /** What is said of the victim. */
     public End end(Pod victim, Usage usage) {
+        return end(victim, usage, "0");
+    }
+
+    /** The same where some of the resource is still available. */
+    public End end(Pod victim, Usage usage, String available) {
         StringBuilder message = new StringBuilder("The node was low on resource: %s. ".formatted(resource));
-        threshold.ifPresent(amount -> message.append("Threshold quantity: %s, available: 0. ".formatted(amount)));
+        threshold.ifPresent(
+                amount -> message.append("Threshold quantity: %s, available: %s. ".formatted(amount, available)));
         if (resource.equals(Requests.MEMORY)) {
             for (Container container : victim.getSpec().getContainers()) {
                 long used = usage.of(victim, container).bytes();

@@ -10,6 +10,7 @@ import java.io.OutputStream;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Function;
 
 /** Answers the paths of a kubelet. */
 public final class KubeletPaths {
@@ -20,7 +21,20 @@ public final class KubeletPaths {
     private final Surroundings around;
     private final PodAccess access;
 
+    private final Function<Exchange, String> nodes;
+
+    /** Of several nodes that share a port. */
     public KubeletPaths(Surroundings around, PodAccess access) {
+        this(around, access, KubeletPaths::node);
+    }
+
+    /** Of one node. */
+    public KubeletPaths(Surroundings around, PodAccess access, String node) {
+        this(around, access, any -> node);
+    }
+
+    private KubeletPaths(Surroundings around, PodAccess access, Function<Exchange, String> nodes) {
+        this.nodes = nodes;
         this.around = around;
         this.access = access;
     }
@@ -30,7 +44,7 @@ public final class KubeletPaths {
             request.text(200, "ok");
             return;
         }
-        String node = node(request);
+        String node = nodes.apply(request);
         Callers.check(request, node, around.api(node));
         List<String> path = request.segments();
         switch (path.isEmpty() ? "" : path.getFirst()) {

@@ -28,7 +28,7 @@ import java.time.Clock;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** The server of all nodes in this process, on a free loopback port. */
+/** The server of all nodes in this process. */
 public final class NodeServer implements AutoCloseable {
 
     private static final int LONGEST_BODY = 64 * 1024;
@@ -38,7 +38,7 @@ public final class NodeServer implements AutoCloseable {
     private final Channel listening;
     private final String fingerprint;
 
-    private NodeServer(KubeletPaths paths, List<X509Certificate> authorities) {
+    private NodeServer(KubeletPaths paths, List<X509Certificate> authorities, InetSocketAddress address) {
         Credential own = Keyring.inMemory(HostNames.of(List.of("localhost")), Clock.systemUTC())
                 .serving();
         this.fingerprint = PinnedCertificate.fingerprint(own.certificate());
@@ -65,14 +65,23 @@ public final class NodeServer implements AutoCloseable {
                                         new Requests(paths));
                     }
                 })
-                .bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
+                .bind(address)
                 .syncUninterruptibly()
                 .channel();
     }
 
-    /** @param authorities that sign the certificates of clients; others come with a token */
+    /**
+     * Listens on a free loopback port.
+     *
+     * @param authorities that sign the certificates of clients; others come with a token
+     */
     public static NodeServer start(KubeletPaths paths, List<X509Certificate> authorities) {
-        return new NodeServer(paths, authorities);
+        return start(paths, authorities, new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+    }
+
+    /** The same at a given address. */
+    public static NodeServer start(KubeletPaths paths, List<X509Certificate> authorities, InetSocketAddress address) {
+        return new NodeServer(paths, authorities, address);
     }
 
     public int port() {

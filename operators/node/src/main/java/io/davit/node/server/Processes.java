@@ -66,7 +66,8 @@ final class Processes {
                 out,
                 terminal ? out : wanted.contains("stderr") ? channels.out("stderr") : OutputStream.nullOutputStream(),
                 terminal,
-                size::get);
+                size::get,
+                wanted.contains("stdin"));
     }
 
     /** Until the connection ends. */

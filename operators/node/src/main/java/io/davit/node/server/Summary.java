@@ -35,7 +35,7 @@ final class Summary {
                 sum = sum.plus(summary.add(pod, pods.addObject()));
             }
         }
-        summary.use(ofNode, sum);
+        summary.use(ofNode, usage.ofNode().orElse(sum));
         return all.toString();
     }
 

@@ -1,17 +1,16 @@
 package io.davit.node.simulation;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.node.access.ContainerRun;
 import io.davit.node.access.Surroundings;
+import io.davit.node.configuration.Environment;
+import io.davit.node.configuration.PodFields;
+import io.davit.node.configuration.PodTokens;
 import io.davit.node.simulation.shell.Disk;
 import io.davit.node.simulation.shell.Files;
 import io.davit.node.simulation.shell.Shell;
 import io.davit.operator.runtime.api.ApiClient;
 import io.fabric8.kubernetes.api.model.DownwardAPIVolumeFile;
 import io.fabric8.kubernetes.api.model.KeyToPath;
-import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.ServiceAccountTokenProjection;
 import io.fabric8.kubernetes.api.model.Volume;
@@ -245,7 +244,8 @@ final class PodFiles {
             for (DownwardAPIVolumeFile item : items) {
                 String value = item.getFieldRef() != null
                         ? PodFields.value(pod, item.getFieldRef().getFieldPath())
-                        : PodFields.resource(pod, pod.getSpec().getContainers().getFirst(), item.getResourceFieldRef());
+                        : PodFields.resource(
+                                pod, pod.getSpec().getContainers().getFirst(), item.getResourceFieldRef(), Map.of());
                 all.put(item.getPath(), text(Objects.requireNonNullElse(value, "")));
             }
             return all;
@@ -253,28 +253,7 @@ final class PodFiles {
 
         /** A new one whenever it is read, for this pod alone. */
         private byte[] token(ServiceAccountTokenProjection wanted) {
-            ObjectNode request = JsonNodeFactory.instance.objectNode();
-            request.put("apiVersion", "authentication.k8s.io/v1").put("kind", "TokenRequest");
-            ObjectNode spec = request.putObject("spec");
-            if (wanted.getAudience() != null) {
-                spec.putArray("audiences").add(wanted.getAudience());
-            }
-            if (wanted.getExpirationSeconds() != null) {
-                spec.put("expirationSeconds", wanted.getExpirationSeconds());
-            }
-            ObjectMeta meta = pod.getMetadata();
-            spec.putObject("boundObjectRef")
-                    .put("apiVersion", "v1")
-                    .put("kind", "Pod")
-                    .put("name", meta.getName())
-                    .put("uid", meta.getUid());
-            String path = "/api/v1/namespaces/" + meta.getNamespace() + "/serviceaccounts/"
-                    + pod.getSpec().getServiceAccountName() + "/token";
-            return api.send("POST", path, "application/json", request, JsonNode.class)
-                    .path("status")
-                    .path("token")
-                    .asText()
-                    .getBytes(StandardCharsets.UTF_8);
+            return PodTokens.request(api, pod, wanted).path("token").asText().getBytes(StandardCharsets.UTF_8);
         }
     }
 }

@@ -8,11 +8,16 @@ import io.davit.node.access.Streams;
 import io.davit.node.access.Streams.Size;
 import io.davit.node.access.Surroundings;
 import io.davit.node.access.Usage;
+import io.davit.node.configuration.Environment;
 import io.davit.node.simulation.http.HttpPort;
 import io.davit.node.simulation.shell.Files;
 import io.davit.node.simulation.shell.Host;
 import io.davit.node.simulation.shell.Shell;
+import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.runtime.api.Kind;
+import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Service;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -20,10 +25,13 @@ import java.io.UncheckedIOException;
 import java.net.ConnectException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.ObjIntConsumer;
 import java.util.stream.Stream;
 
@@ -99,8 +107,7 @@ final class SimulatedAccess implements PodAccess {
     }
 
     private Shell shell(ContainerRun run, Files found, Host host, Streams streams) {
-        Map<String, String> environment =
-                Environment.of(around.api(run.pod().getSpec().getNodeName()), run.pod(), run.container());
+        Map<String, String> environment = variables(run.pod(), run.container());
         String directory = Objects.requireNonNullElse(run.container().getWorkingDir(), "/");
         return new Shell(environment, directory, found, host, streams);
     }
@@ -144,5 +151,23 @@ final class SimulatedAccess implements PodAccess {
                             .formatted(port, port));
         }
         HttpPort.serve(in, out, path -> servers.get(pod, port, path));
+    }
+
+    /** Those of the image, then the container's own. */
+    private Map<String, String> variables(Pod pod, Container container) {
+        ApiClient api = around.api(pod.getSpec().getNodeName());
+        List<Service> services = new ArrayList<>();
+        api.get(Kind.of(Service.class), "default", "kubernetes").ifPresent(services::add);
+        api.list(Kind.of(Service.class), Set.of(pod.getMetadata().getNamespace()))
+                .forEach(services::add);
+        Map<String, String> all = new LinkedHashMap<>();
+        all.put("PATH", "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin");
+        all.put("HOSTNAME", PodFiles.hostname(pod));
+        if (Boolean.TRUE.equals(container.getTty())) {
+            all.put("TERM", "xterm");
+        }
+        all.putAll(Environment.of(api, pod, container, services, Map.of()).variables());
+        all.putIfAbsent("HOME", "/root");
+        return all;
     }
 }

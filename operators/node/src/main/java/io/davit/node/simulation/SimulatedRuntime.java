@@ -53,7 +53,7 @@ public final class SimulatedRuntime implements ContainerRuntime {
     }
 
     @Override
-    public Start start(Pod pod, Container container, Instant now) {
+    public Start start(Pod pod, Container container, int attempt, Instant now) {
         if (!IMAGE.matcher(container.getImage()).matches()) {
             return new Refused(
                     "InvalidImageName",
@@ -70,7 +70,9 @@ public final class SimulatedRuntime implements ContainerRuntime {
         try {
             Instant start =
                     begin(pod).orElse(now).plus(Behaviour.of(pod, container).startAfter());
-            return start.isAfter(now) ? new Preparing(start) : new Started("simulated://" + UUID.randomUUID());
+            return start.isAfter(now)
+                    ? new Preparing(start)
+                    : new Started("simulated://" + UUID.randomUUID(), container.getImage(), now);
         } catch (Behaviour.Unreadable e) {
             return new Refused("CreateContainerConfigError", String.valueOf(e.getMessage()));
         }

@@ -8,25 +8,51 @@ import io.davit.operator.runtime.event.EventRecorder;
 import io.davit.operator.runtime.watch.Key;
 import io.davit.operator.runtime.watch.Watched;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.LocalVolumeSource;
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.NodeSelectorRequirement;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeBuilder;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.VolumeNodeAffinityBuilder;
 import io.fabric8.kubernetes.api.model.storage.StorageClass;
 import io.fabric8.kubernetes.api.model.storage.StorageClassBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** The StorageClass {@code local}, which is the default if there is no other, and its volumes. Nothing is stored in them. */
+/** The StorageClass {@code local}, which is the default if there is no other, and its volumes. */
 public final class LocalVolumes implements Controller {
 
+    /** The annotation in which a real node names the directory that holds its volumes. */
+    public static final String DIRECTORY = "davit.io/volume-directory";
+
+    /** The provisioner of volumes that are directories on real nodes. */
+    public static final String ON_NODES = "davit.io/local-path";
+
     private static final String CLASS = "local";
-    private static final String PROVISIONER = "simulated.davit.io/local";
     private static final String ASKED = "volume.kubernetes.io/storage-provisioner";
     private static final String SELECTED_NODE = "volume.kubernetes.io/selected-node";
     private static final String PROVISIONED = "pv.kubernetes.io/provisioned-by";
     private static final String DEFAULT_CLASS = "storageclass.kubernetes.io/is-default-class";
     private static final Key START = new Key(null, CLASS);
+
+    private final String provisioner;
+
+    /** For simulated nodes: nothing is stored in the volumes. */
+    public LocalVolumes() {
+        this("simulated.davit.io/local");
+    }
+
+    private LocalVolumes(String provisioner) {
+        this.provisioner = provisioner;
+    }
+
+    /** For real nodes: a volume is a directory on the node that its first pod is scheduled to. */
+    public static LocalVolumes onNodes() {
+        return new LocalVolumes(ON_NODES);
+    }
 
     @Override
     public String name() {
@@ -48,7 +74,7 @@ public final class LocalVolumes implements Controller {
                 create(cluster, storageClass());
             } else {
                 volumes.get(key)
-                        .filter(LocalVolumes::isLeft)
+                        .filter(this::isLeft)
                         .ifPresent(volume -> cluster.api().delete(volume));
             }
             return Next.change();
@@ -56,49 +82,49 @@ public final class LocalVolumes implements Controller {
     }
 
     /** Whether the claim waits for a volume from here. Some wait until a node is selected for their pod. */
-    private static boolean isAsked(PersistentVolumeClaim claim, Watched<StorageClass> classes) {
+    private boolean isAsked(PersistentVolumeClaim claim, Watched<StorageClass> classes) {
         String volume = claim.getSpec().getVolumeName();
         Map<String, String> annotations =
                 Objects.requireNonNullElse(claim.getMetadata().getAnnotations(), Map.of());
         String storage = claim.getSpec().getStorageClassName();
         return (volume == null || volume.isEmpty())
                 && claim.getMetadata().getDeletionTimestamp() == null
-                && (PROVISIONER.equals(annotations.get(ASKED))
+                && (provisioner.equals(annotations.get(ASKED))
                         || (annotations.containsKey(SELECTED_NODE)
                                 && storage != null
                                 && classes.get(new Key(null, storage))
-                                        .filter(found -> PROVISIONER.equals(found.getProvisioner()))
+                                        .filter(found -> provisioner.equals(found.getProvisioner()))
                                         .isPresent()));
     }
 
     /** Whether the volume was made here and its claim is gone. */
-    private static boolean isLeft(PersistentVolume volume) {
+    private boolean isLeft(PersistentVolume volume) {
         return volume.getMetadata().getAnnotations() != null
-                && PROVISIONER.equals(volume.getMetadata().getAnnotations().get(PROVISIONED))
+                && provisioner.equals(volume.getMetadata().getAnnotations().get(PROVISIONED))
                 && volume.getStatus() != null
                 && "Released".equals(volume.getStatus().getPhase())
                 && "Delete".equals(volume.getSpec().getPersistentVolumeReclaimPolicy())
                 && volume.getMetadata().getDeletionTimestamp() == null;
     }
 
-    private static StorageClass storageClass() {
+    private StorageClass storageClass() {
         return new StorageClassBuilder()
                 .withNewMetadata()
                 .withName(CLASS)
                 .addToAnnotations(DEFAULT_CLASS, "true")
                 .endMetadata()
-                .withProvisioner(PROVISIONER)
+                .withProvisioner(provisioner)
                 .withReclaimPolicy("Delete")
-                .withVolumeBindingMode("Immediate")
+                .withVolumeBindingMode(provisioner.equals(ON_NODES) ? "WaitForFirstConsumer" : "Immediate")
                 .build();
     }
 
-    private static void provide(Cluster cluster, PersistentVolumeClaim claim) {
+    private void provide(Cluster cluster, PersistentVolumeClaim claim) {
         String name = "pvc-" + claim.getMetadata().getUid();
         PersistentVolume volume = new PersistentVolumeBuilder()
                 .withNewMetadata()
                 .withName(name)
-                .addToAnnotations(PROVISIONED, PROVISIONER)
+                .addToAnnotations(PROVISIONED, provisioner)
                 .endMetadata()
                 .withNewSpec()
                 .withCapacity(claim.getSpec().getResources().getRequests())
@@ -116,10 +142,40 @@ public final class LocalVolumes implements Controller {
                 .endClaimRef()
                 .endSpec()
                 .build();
+        if (provisioner.equals(ON_NODES) && !placeOnNode(cluster, claim, volume)) {
+            return;
+        }
         if (create(cluster, volume)) {
             String message = "Successfully provisioned volume " + name;
-            cluster.events().record(claim, PROVISIONER, EventRecorder.Type.Normal, "ProvisioningSucceeded", message);
+            cluster.events().record(claim, provisioner, EventRecorder.Type.Normal, "ProvisioningSucceeded", message);
         }
+    }
+
+    /** False while no node is selected. */
+    private static boolean placeOnNode(Cluster cluster, PersistentVolumeClaim claim, PersistentVolume volume) {
+        String name = claim.getMetadata().getAnnotations().get(SELECTED_NODE);
+        if (name == null) {
+            return false;
+        }
+        String directory = cluster.api()
+                .get(Kind.of(Node.class), null, name)
+                .map(node -> node.getMetadata().getAnnotations())
+                .map(annotations -> annotations.get(DIRECTORY))
+                .orElseThrow(() -> new IllegalStateException("node " + name + " has no annotation " + DIRECTORY));
+        volume.getSpec().setHostPath(null);
+        volume.getSpec()
+                .setLocal(new LocalVolumeSource(
+                        null, directory + "/" + volume.getMetadata().getName()));
+        volume.getSpec()
+                .setNodeAffinity(new VolumeNodeAffinityBuilder()
+                        .withNewRequired()
+                        .addNewNodeSelectorTerm()
+                        .addToMatchExpressions(
+                                new NodeSelectorRequirement("kubernetes.io/hostname", "In", List.of(name)))
+                        .endNodeSelectorTerm()
+                        .endRequired()
+                        .build());
+        return true;
     }
 
     /** False if it is there already. */

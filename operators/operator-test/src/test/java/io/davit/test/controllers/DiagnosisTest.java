@@ -175,8 +175,8 @@ class DiagnosisTest {
         }
 
         @Override
-        public Start start(Pod pod, Container container, Instant now) {
-            return simulated.start(pod, container, now);
+        public Start start(Pod pod, Container container, int attempt, Instant now) {
+            return simulated.start(pod, container, attempt, now);
         }
 
         @Override

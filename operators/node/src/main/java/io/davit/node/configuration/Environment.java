@@ -1,4 +1,4 @@
-package io.davit.node.simulation;
+package io.davit.node.configuration;
 
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.Kind;
@@ -8,28 +8,30 @@ import io.fabric8.kubernetes.api.model.EnvFromSource;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.EnvVarSource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServicePort;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The variables that a container is started with: its image's, those of Services, {@code envFrom} in its order, then {@code env}. Later ones win.
+ * The variables that a container is started with: those of Services, {@code envFrom} in its order, then {@code env}. Later ones win.
  *
  * @see <a href="https://kubernetes.io/docs/tasks/inject-data-application/define-interdependent-environment-variables/">Dependent variables</a>
  */
-final class Environment {
+public final class Environment {
 
     private static final Pattern REFERENCE = Pattern.compile("\\$\\$|\\$\\(([^()]+)\\)");
     private static final String NONE = "None";
@@ -37,32 +39,42 @@ final class Environment {
     private final ApiClient api;
     private final Pod pod;
     private final Container container;
+    private final Map<String, Quantity> allocatable;
     private final Map<String, String> services = new LinkedHashMap<>();
     private final Map<String, String> own = new LinkedHashMap<>();
 
-    private Environment(ApiClient api, Pod pod, Container container) {
+    private Environment(ApiClient api, Pod pod, Container container, Map<String, Quantity> allocatable) {
+        this.allocatable = allocatable;
         this.api = api;
         this.pod = pod;
         this.container = container;
     }
 
-    static Map<String, String> of(ApiClient api, Pod pod, Container container) {
-        Environment environment = new Environment(api, pod, container);
+    /**
+     * Reads the ConfigMaps and Secrets that the container refers to.
+     *
+     * @param services at least those of the pod's namespace, and {@code default/kubernetes}
+     * @param allocatable of the node, for limits that are not set
+     */
+    public static Environment of(
+            ApiClient api,
+            Pod pod,
+            Container container,
+            Collection<Service> services,
+            Map<String, Quantity> allocatable) {
+        Environment environment = new Environment(api, pod, container, allocatable);
+        services.stream().filter(environment::isLinked).forEach(environment::service);
         environment.collect();
-        Map<String, String> all = new LinkedHashMap<>();
-        all.put("PATH", "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin");
-        all.put("HOSTNAME", PodFiles.hostname(pod));
-        if (Boolean.TRUE.equals(container.getTty())) {
-            all.put("TERM", "xterm");
-        }
-        all.putAll(environment.services);
-        all.putAll(environment.own);
-        all.putIfAbsent("HOME", "/root");
+        return environment;
+    }
+
+    public Map<String, String> variables() {
+        Map<String, String> all = new LinkedHashMap<>(services);
+        all.putAll(own);
         return all;
     }
 
     private void collect() {
-        services();
         container.getEnvFrom().forEach(this::addAll);
         for (EnvVar each : container.getEnv()) {
             String value = each.getValueFrom() == null
@@ -100,11 +112,11 @@ final class Environment {
         }
         return source.getResourceFieldRef() == null
                 ? null
-                : PodFields.resource(pod, container, source.getResourceFieldRef());
+                : PodFields.resource(pod, container, source.getResourceFieldRef(), allocatable);
     }
 
     /** {@code $(NAME)} is what was defined before; unknown names stay as they are, and {@code $$} is a dollar. */
-    private String expand(String text) {
+    public String expand(String text) {
         return REFERENCE
                 .matcher(text)
                 .replaceAll(found -> Matcher.quoteReplacement(
@@ -115,15 +127,12 @@ final class Environment {
     }
 
     /** Of the pod's namespace, and always of the API server's. */
-    private void services() {
-        String namespace = pod.getMetadata().getNamespace();
-        boolean linked = !Boolean.FALSE.equals(pod.getSpec().getEnableServiceLinks());
-        find(api, Service.class, "default", "kubernetes").ifPresent(this::service);
-        if (linked) {
-            api.list(Kind.of(Service.class), Set.of(namespace))
-                    .filter(each -> !each.getMetadata().getName().equals("kubernetes"))
-                    .forEach(this::service);
-        }
+    private boolean isLinked(Service service) {
+        ObjectMeta meta = service.getMetadata();
+        return meta.getName().equals("kubernetes")
+                ? meta.getNamespace().equals("default")
+                : meta.getNamespace().equals(pod.getMetadata().getNamespace())
+                        && !Boolean.FALSE.equals(pod.getSpec().getEnableServiceLinks());
     }
 
     private void service(Service service) {
@@ -162,14 +171,14 @@ final class Environment {
     }
 
     /** The data of a ConfigMap; empty if there is none. */
-    static Map<String, String> texts(ApiClient api, Pod pod, String name) {
+    public static Map<String, String> texts(ApiClient api, Pod pod, String name) {
         return find(api, ConfigMap.class, pod.getMetadata().getNamespace(), name)
                 .map(ConfigMap::getData)
                 .orElse(Map.of());
     }
 
     /** The data of a Secret; empty if there is none. */
-    static Map<String, byte[]> secrets(ApiClient api, Pod pod, String name) {
+    public static Map<String, byte[]> secrets(ApiClient api, Pod pod, String name) {
         Map<String, byte[]> all = new LinkedHashMap<>();
         find(api, Secret.class, pod.getMetadata().getNamespace(), name)
                 .map(Secret::getData)
@@ -178,7 +187,8 @@ final class Environment {
         return all;
     }
 
-    static <T extends HasMetadata> Optional<T> find(ApiClient api, Class<T> type, String namespace, String name) {
+    private static <T extends HasMetadata> Optional<T> find(
+            ApiClient api, Class<T> type, String namespace, String name) {
         return api.get(Kind.of(type), namespace, name);
     }
 }

@@ -1,4 +1,4 @@
-package io.davit.node.simulation;
+package io.davit.node.configuration;
 
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -18,13 +18,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @see <a href="https://kubernetes.io/docs/concepts/workloads/pods/downward-api/">Downward API</a>
  */
-final class PodFields {
+public final class PodFields {
 
     private static final Pattern ENTRY = Pattern.compile("metadata\\.(labels|annotations)\\['(.+)']");
 
     private PodFields() {}
 
-    static @Nullable String value(Pod pod, String path) {
+    public static @Nullable String value(Pod pod, String path) {
         Matcher entry = ENTRY.matcher(path);
         if (entry.matches()) {
             return map(pod, entry.group(1)).getOrDefault(entry.group(2), "");
@@ -35,7 +35,7 @@ final class PodFields {
             case "metadata.uid" -> pod.getMetadata().getUid();
             case "metadata.labels", "metadata.annotations" ->
                 map(pod, path.substring("metadata.".length())).entrySet().stream()
-                        .map(each -> each.getKey() + "=\"" + each.getValue() + "\"")
+                        .map(each -> each.getKey() + "=\"" + quoted(each.getValue()) + "\"")
                         .sorted()
                         .collect(Collectors.joining("\n"));
             case "spec.nodeName" -> pod.getSpec().getNodeName();
@@ -44,6 +44,10 @@ final class PodFields {
             case "status.podIP", "status.podIPs" -> pod.getStatus().getPodIP();
             default -> null;
         };
+    }
+
+    private static String quoted(String value) {
+        return value.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n");
     }
 
     private static Map<String, String> map(Pod pod, String which) {
@@ -55,7 +59,8 @@ final class PodFields {
     }
 
     /** Rounded up to the divisor; limits that are not set are those of the node. */
-    static String resource(Pod pod, Container container, ResourceFieldSelector wanted) {
+    public static String resource(
+            Pod pod, Container container, ResourceFieldSelector wanted, Map<String, Quantity> allocatable) {
         Container of = pod.getSpec().getContainers().stream()
                 .filter(each -> each.getName().equals(wanted.getContainerName()))
                 .findFirst()
@@ -66,8 +71,10 @@ final class PodFields {
                 : parts[0].equals("limits")
                         ? of.getResources().getLimits()
                         : of.getResources().getRequests();
+        String name = parts[parts.length - 1];
+        Quantity none = new Quantity("0");
         Quantity amount = Objects.requireNonNullElse(amounts, Map.<String, Quantity>of())
-                .getOrDefault(parts[parts.length - 1], new Quantity("0"));
+                .getOrDefault(name, parts[0].equals("limits") ? allocatable.getOrDefault(name, none) : none);
         BigDecimal divisor = wanted.getDivisor() == null
                 ? BigDecimal.ONE
                 : wanted.getDivisor().getNumericalAmount();
