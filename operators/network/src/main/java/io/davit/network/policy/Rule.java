@@ -16,8 +16,13 @@ record Rule(List<NetworkPolicyPeer> peers, List<NetworkPolicyPort> ports) {
 
     /** @param namespace the policy's own */
     boolean allows(Peer peer, Port port, String namespace, NetworkState network) {
-        return (isEmpty(peers) || peers.stream().anyMatch(each -> matches(each, peer, namespace, network)))
+        return allows(peer, namespace, network)
                 && (isEmpty(ports) || ports.stream().anyMatch(each -> matches(each, port)));
+    }
+
+    /** Whether the peer is one of the rule's, whatever the port. */
+    boolean allows(Peer peer, String namespace, NetworkState network) {
+        return isEmpty(peers) || peers.stream().anyMatch(each -> matches(each, peer, namespace, network));
     }
 
     private static boolean isEmpty(@Nullable List<?> list) {

@@ -21,6 +21,7 @@ final class Nftables {
     private final String id;
     private final Map<String, List<String>> maps = new LinkedHashMap<>();
     private final Map<String, List<String>> chains = new LinkedHashMap<>();
+    private final List<String> affinitySets = new ArrayList<>();
 
     private Nftables(PortRules port) {
         this.frontend = port.frontend();
@@ -30,13 +31,30 @@ final class Nftables {
         this.id = named("");
     }
 
-    static List<String> lines(PortRules port) {
+    static Nftables of(PortRules port) {
         Nftables rules = new Nftables(port);
         rules.clusterIps();
         if (port.hasOuterRules()) {
             rules.outside();
         }
         rules.endpoints();
+        return rules;
+    }
+
+    Map<String, List<String>> maps() {
+        return maps;
+    }
+
+    Map<String, List<String>> chains() {
+        return chains;
+    }
+
+    List<String> affinitySets() {
+        return affinitySets;
+    }
+
+    static List<String> lines(PortRules port) {
+        Nftables rules = of(port);
         List<String> all = new ArrayList<>();
         all.add("table " + rules.family + " kube-proxy {");
         rules.maps.forEach((name, elements) -> {
@@ -129,6 +147,7 @@ final class Nftables {
             String chain = "endpoint-" + endpoint(each);
             rule(chain, "%s saddr %s jump mark-for-masquerade".formatted(family, each.address()));
             if (frontend.affinity() > 0) {
+                affinitySets.add("affinity-" + endpoint(each));
                 rule(chain, "update @affinity-%s { %s saddr }".formatted(endpoint(each), family));
             }
             rule(chain, "meta l4proto %s dnat to %s".formatted(protocol, each));

@@ -98,6 +98,10 @@ public final class NetworkState {
         return nodes.find(address).stream().findFirst();
     }
 
+    public List<Pod> pods() {
+        return pods.all();
+    }
+
     public Optional<Pod> pod(Key key) {
         return pods.get(key);
     }
@@ -114,6 +118,10 @@ public final class NetworkState {
     /** The pods that share a node's network. */
     public List<Pod> podsOnNetworkOf(String node) {
         return pods.find(Addresses.onNetworkOf(node));
+    }
+
+    public List<Service> services() {
+        return services.all();
     }
 
     public Optional<Service> service(Key key) {

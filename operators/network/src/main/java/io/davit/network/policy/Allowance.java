@@ -1,0 +1,118 @@
+package io.davit.network.policy;
+
+import io.davit.model.name.Cidr;
+import io.davit.network.state.Addresses;
+import io.davit.network.state.NetworkState;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyPeer;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyPort;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/**
+ * Connections that a policy allows for a pod, in the terms of a packet filter.
+ *
+ * @param peers addresses or CIDR blocks of the other end
+ * @param except blocks that are taken out of the peers
+ * @param protocol {@code TCP}, {@code UDP} or {@code SCTP}; empty for any protocol and port
+ * @param firstPort of the pod that is connected to, inclusive as is the last
+ */
+public record Allowance(Set<String> peers, Set<String> except, String protocol, int firstPort, int lastPort) {
+
+    private static final int LAST = 65_535;
+
+    /**
+     * What {@link Policies} allows between a pod and others than itself and its node.
+     *
+     * @param pods all pods that have an address of their own
+     * @return empty if no policy isolates the pod in this direction
+     */
+    public static Optional<List<Allowance>> of(
+            Pod pod, Direction direction, Collection<Pod> pods, NetworkState network) {
+        String namespace = pod.getMetadata().getNamespace();
+        List<NetworkPolicy> isolating = network.policiesIn(namespace).stream()
+                .filter(policy -> direction.isOf(policy, pod))
+                .toList();
+        List<Allowance> all = new ArrayList<>();
+        for (NetworkPolicy policy : isolating) {
+            for (Rule rule : direction.rules(policy)) {
+                Supplier<List<Pod>> selected = () -> pods.stream()
+                        .filter(other -> rule.allows(new Peer.OfPod(other), namespace, network))
+                        .toList();
+                List<Allowance> peers = peers(rule, selected);
+                if (rule.ports().isEmpty()) {
+                    all.addAll(peers);
+                }
+                for (NetworkPolicyPort port : rule.ports()) {
+                    if (port.getPort() == null || port.getPort().getIntVal() != null) {
+                        peers.forEach(each -> all.add(each.on(port)));
+                    } else if (direction == Direction.INGRESS) {
+                        peers.forEach(each -> all.addAll(each.onNamed(port, pod)));
+                    } else {
+                        selected.get()
+                                .forEach(other -> all.addAll(
+                                        anyPort(Addresses.of(other), Set.of()).onNamed(port, other)));
+                    }
+                }
+            }
+        }
+        return isolating.isEmpty() ? Optional.empty() : Optional.of(all);
+    }
+
+    private static List<Allowance> peers(Rule rule, Supplier<List<Pod>> selected) {
+        if (rule.peers().isEmpty()) {
+            return List.of(anyPort(Set.of("0.0.0.0/0", "::/0"), Set.of()));
+        }
+        List<Allowance> all = new ArrayList<>();
+        rule.peers().stream()
+                .map(NetworkPolicyPeer::getIpBlock)
+                .filter(Objects::nonNull)
+                .forEach(block -> all.add(anyPort(blocks(List.of(block.getCidr())), blocks(block.getExcept()))));
+        Set<String> addresses = new TreeSet<>();
+        selected.get().forEach(pod -> addresses.addAll(Addresses.of(pod)));
+        all.add(anyPort(addresses, Set.of()));
+        return all;
+    }
+
+    private static Set<String> blocks(List<String> written) {
+        return written.stream()
+                .map(Cidr::lenient)
+                .filter(Objects::nonNull)
+                .map(block -> block.network() + "/" + block.length())
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    private static Allowance anyPort(Set<String> peers, Set<String> except) {
+        return new Allowance(peers, except, "", 0, LAST);
+    }
+
+    private Allowance on(NetworkPolicyPort port) {
+        if (port.getPort() == null) {
+            return new Allowance(peers, except, protocol(port), 0, LAST);
+        }
+        int first = port.getPort().getIntVal();
+        return new Allowance(
+                peers, except, protocol(port), first, Objects.requireNonNullElse(port.getEndPort(), first));
+    }
+
+    private List<Allowance> onNamed(NetworkPolicyPort port, Pod target) {
+        return Port.declared(target)
+                .filter(each -> port.getPort().getStrVal().equals(each.getName())
+                        && Port.protocol(each).equals(protocol(port)))
+                .map(each ->
+                        new Allowance(peers, except, protocol(port), each.getContainerPort(), each.getContainerPort()))
+                .toList();
+    }
+
+    private static String protocol(NetworkPolicyPort port) {
+        return Objects.requireNonNullElse(port.getProtocol(), "TCP");
+    }
+}

@@ -1,0 +1,56 @@
+package io.davit.network.service;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The nftables maps and chains of all IPv4 Services on one node: the same rules that {@link RuleFormat#NFTABLES} prints for one Service. They refer to the
+ * set {@code pod-ranges} and to the chains {@code mark-for-masquerade} and {@code reject-chain}, which the caller defines.
+ */
+public final class ServiceRules {
+
+    private final Map<String, Map<String, String>> maps = new TreeMap<>();
+    private final Map<String, List<String>> chains = new TreeMap<>();
+    private final Map<String, Integer> affinities = new TreeMap<>();
+
+    /** Where two Services claim the same address and port, the one that was added first keeps it. */
+    public void add(PortRules port) {
+        if (port.frontend().six()) {
+            return;
+        }
+        Nftables rules = Nftables.of(port);
+        rules.maps().forEach((name, elements) -> elements.forEach(element -> add(name, element)));
+        rules.chains()
+                .forEach((name, lines) -> chains.put(
+                        name,
+                        lines.stream()
+                                .map(line -> line.replace(RuleFormat.PODS, "@pod-ranges"))
+                                .toList()));
+        rules.affinitySets()
+                .forEach(name -> affinities.put(name, port.frontend().affinity()));
+    }
+
+    /** Comments are left out: nft rejects long ones. */
+    private void add(String map, String element) {
+        int verdict = element.lastIndexOf(" : ");
+        String key = element.substring(0, verdict).split(" comment ", 2)[0];
+        maps.computeIfAbsent(map, any -> new TreeMap<>()).putIfAbsent(key, element.substring(verdict + 3));
+    }
+
+    /** The verdicts of a map such as {@code service-ips}, by key. */
+    public Map<String, String> map(String name) {
+        return Collections.unmodifiableMap(maps.getOrDefault(name, Map.of()));
+    }
+
+    /** The rules of each chain. */
+    public Map<String, List<String>> chains() {
+        return Collections.unmodifiableMap(chains);
+    }
+
+    /** The sets that remember clients of an endpoint, each with its timeout in seconds. */
+    public Map<String, Integer> affinitySets() {
+        return Collections.unmodifiableMap(affinities);
+    }
+}
