@@ -30,7 +30,7 @@ import org.xbill.DNS.TXTRecord;
 import org.xbill.DNS.TextParseException;
 import org.xbill.DNS.Type;
 
-/** Answers messages with what a cluster's names are. Names of the rest of the world are refused: nobody else is asked. */
+/** Answers messages with what a cluster's names are. Names of the rest of the world are forwarded, or refused where there is no upstream server. */
 final class Answers {
 
     /** In seconds, as kubeadm sets CoreDNS up. */
@@ -41,7 +41,14 @@ final class Answers {
 
     private final ClusterNames names;
 
+    private final Upstream upstream;
+
     Answers(ClusterNames names) {
+        this(names, Upstream.NONE);
+    }
+
+    Answers(ClusterNames names, Upstream upstream) {
+        this.upstream = upstream;
         this.names = names;
     }
 
@@ -56,6 +63,9 @@ final class Answers {
         response.getHeader().setOpcode(header.getOpcode());
         if (header.getFlag(Flags.RD)) {
             response.getHeader().setFlag(Flags.RD);
+        }
+        if (forwards()) {
+            response.getHeader().setFlag(Flags.RA);
         }
         Record question = query.getQuestion();
         if (question != null) {
@@ -83,16 +93,40 @@ final class Answers {
         }
         DnsAnswer answer = names.answer(question.getName().toString(), type(question.getType()));
         if (answer.outcome() == DnsAnswer.Outcome.ELSEWHERE) {
-            return Rcode.REFUSED;
+            return forwards() ? forward(question, response) : Rcode.REFUSED;
         }
         response.getHeader().setFlag(Flags.AA);
         answer.records().forEach(each -> response.addRecord(record(each), Section.ANSWER));
         answer.additional().forEach(each -> response.addRecord(record(each), Section.ADDITIONAL));
+        if (forwards()
+                && question.getType() != Type.CNAME
+                && !answer.records().isEmpty()
+                && answer.records().getLast() instanceof DnsRecord.Alias alias
+                && !alias.target().endsWith(ZONE)) {
+            // The resolvers of C libraries don't follow an alias themselves.
+            return forward(Record.newRecord(name(alias.target()), question.getType(), DClass.IN), response);
+        }
         if (answer.records().isEmpty()) {
             // It says for how long there is no such thing.
             zone().forEach(each -> response.addRecord(record(each), Section.AUTHORITY));
         }
         return answer.outcome() == DnsAnswer.Outcome.KNOWN ? Rcode.NOERROR : Rcode.NXDOMAIN;
+    }
+
+    /** Whether an answer may have to wait for another server. */
+    boolean forwards() {
+        return !upstream.servers().isEmpty();
+    }
+
+    private int forward(Record question, Message response) {
+        Message found = upstream.ask(question).orElse(null);
+        if (found == null) {
+            return Rcode.SERVFAIL;
+        }
+        for (int section : List.of(Section.ANSWER, Section.AUTHORITY)) {
+            found.getSection(section).forEach(each -> response.addRecord(each, section));
+        }
+        return found.getRcode();
     }
 
     private List<DnsRecord> zone() {

@@ -12,6 +12,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketAddress;
 import java.util.Arrays;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.LockSupport;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 import org.xbill.DNS.Message;
 import org.xbill.DNS.OPTRecord;
 
-/** Listens for questions on one port of loopback, over UDP and TCP. */
+/** Listens for questions on one port, over UDP and TCP. */
 final class DnsServer implements AutoCloseable {
 
     private static final Logger LOG = System.getLogger(DnsServer.class.getName());
@@ -29,11 +30,13 @@ final class DnsServer implements AutoCloseable {
     private static final int SMALL = 512;
     private static final int PATIENCE = 10_000;
     private static final int CONNECTIONS = 100;
+    private static final int FORWARDED = 1_000;
     private static final int TRIES = 20;
 
     private final DatagramSocket datagrams;
     private final ServerSocket connections;
     private final Answers answers;
+    private final Semaphore waiting = new Semaphore(FORWARDED);
     private final Semaphore free = new Semaphore(CONNECTIONS);
     private volatile BooleanSupplier known = () -> false;
     private volatile boolean ready;
@@ -46,8 +49,13 @@ final class DnsServer implements AutoCloseable {
 
     /** @param port 0 for one that is free for both protocols */
     static DnsServer open(int port, Answers answers) throws IOException {
+        return open(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), answers);
+    }
+
+    static DnsServer open(InetSocketAddress address, Answers answers) throws IOException {
+        int port = address.getPort();
         for (int tries = 1; ; tries++) {
-            ServerSocket connections = new ServerSocket(port, CONNECTIONS, InetAddress.getLoopbackAddress());
+            ServerSocket connections = new ServerSocket(port, CONNECTIONS, address.getAddress());
             try {
                 DatagramSocket datagrams = new DatagramSocket(connections.getLocalSocketAddress());
                 DnsServer server = new DnsServer(datagrams, connections, answers);
@@ -85,15 +93,34 @@ final class DnsServer implements AutoCloseable {
             try {
                 DatagramPacket packet = new DatagramPacket(buffer, buffer.length);
                 datagrams.receive(packet);
-                byte[] answer = answer(Arrays.copyOf(buffer, packet.getLength()), false);
-                if (answer != null) {
-                    datagrams.send(new DatagramPacket(answer, answer.length, packet.getSocketAddress()));
+                byte[] question = Arrays.copyOf(buffer, packet.getLength());
+                if (!answers.forwards()) {
+                    reply(question, packet.getSocketAddress());
+                } else if (waiting.tryAcquire()) {
+                    Thread.ofVirtual().name("dns-query").start(() -> replyLater(question, packet.getSocketAddress()));
                 }
             } catch (IOException e) {
                 if (!datagrams.isClosed()) {
                     LOG.log(Level.DEBUG, "A question over UDP got no answer", e);
                 }
             }
+        }
+    }
+
+    private void replyLater(byte[] question, SocketAddress client) {
+        try {
+            reply(question, client);
+        } catch (IOException e) {
+            LOG.log(Level.DEBUG, "A question over UDP got no answer", e);
+        } finally {
+            waiting.release();
+        }
+    }
+
+    private void reply(byte[] question, SocketAddress client) throws IOException {
+        byte[] answer = answer(question, false);
+        if (answer != null) {
+            datagrams.send(new DatagramPacket(answer, answer.length, client));
         }
     }
 

@@ -1,0 +1,39 @@
+package io.davit.dns;
+
+import io.davit.network.dns.ClusterNames;
+import io.davit.network.state.NetworkState;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.List;
+
+/** The DNS server that the pods of a node ask. It answers for the cluster's names and forwards all others. */
+public final class PodDns implements AutoCloseable {
+
+    private final DnsServer server;
+
+    private PodDns(DnsServer server) {
+        this.server = server;
+    }
+
+    /**
+     * Listens over UDP and TCP.
+     *
+     * @param network a complete and current view of the cluster
+     * @param upstream without any, other names are refused
+     */
+    public static PodDns open(InetSocketAddress address, NetworkState network, List<InetSocketAddress> upstream)
+            throws IOException {
+        DnsServer server = DnsServer.open(address, new Answers(new ClusterNames(network), new Upstream(upstream)));
+        server.answerWhen(() -> true);
+        return new PodDns(server);
+    }
+
+    public InetSocketAddress address() {
+        return server.address();
+    }
+
+    @Override
+    public void close() throws IOException {
+        server.close();
+    }
+}
