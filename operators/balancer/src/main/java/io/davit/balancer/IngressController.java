@@ -19,7 +19,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves all Ingresses at one loopback address, on the ports 80 and 443.
+ * Serves all Ingresses at one address, on the ports 80 and 443.
  *
  * @see <a href="https://kubernetes.io/docs/concepts/services-networking/ingress-controllers/">Ingress controllers</a>
  */
@@ -29,10 +29,22 @@ public final class IngressController implements Controller {
     private static final int HTTPS = 443;
     private static final Duration PAUSE = Duration.ofMinutes(1);
 
-    private final LoopbackRange range;
+    private final String address;
+    private final boolean direct;
 
+    /** On loopback; it reaches pods by port forwarding. */
     public IngressController(LoopbackRange range) {
-        this.range = range;
+        this(range.ofIngresses(), false);
+    }
+
+    private IngressController(String address, boolean direct) {
+        this.address = address;
+        this.direct = direct;
+    }
+
+    /** At the address of a node that runs real containers, from which pods' addresses are reachable. */
+    public static IngressController onNode(String address) {
+        return new IngressController(address, true);
     }
 
     @Override
@@ -77,7 +89,7 @@ public final class IngressController implements Controller {
                 if (served) {
                     open();
                 }
-                List<String> wanted = served ? List.of(range.ofIngresses()) : List.of();
+                List<String> wanted = served ? List.of(address) : List.of();
                 if (!told(ingress).equals(wanted)) {
                     report(ingress, wanted);
                     if (served) {
@@ -95,16 +107,17 @@ public final class IngressController implements Controller {
             if (server != null) {
                 return;
             }
-            WebServer opened = new WebServer(new IngressRoutes(cluster, live, new Pods(cluster.client())));
+            WebServer opened = new WebServer(new IngressRoutes(
+                    cluster, live, direct ? IngressRoutes.direct(live) : new Pods(cluster.client())::door));
             int port = HTTP;
             try {
-                opened.listen(range.ofIngresses(), HTTP);
+                opened.listen(address, HTTP);
                 port = HTTPS;
-                opened.listenSecurely(range.ofIngresses(), HTTPS);
+                opened.listenSecurely(address, HTTPS);
                 server = opened;
             } catch (RuntimeException e) {
                 opened.close();
-                throw UnavailablePort.of(range.ofIngresses(), port, e);
+                throw UnavailablePort.of(address, port, e);
             }
         }
 

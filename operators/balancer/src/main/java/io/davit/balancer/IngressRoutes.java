@@ -9,6 +9,8 @@ import io.davit.network.ingress.Ingresses;
 import io.davit.network.ingress.Request;
 import io.davit.network.ingress.Route;
 import io.davit.network.ingress.Tls;
+import io.davit.network.service.Backend;
+import io.davit.network.state.Addresses;
 import io.davit.network.state.LiveNetwork;
 import io.davit.network.state.NetworkState;
 import io.davit.operator.runtime.controller.Cluster;
@@ -16,6 +18,8 @@ import io.davit.operator.runtime.watch.Key;
 import io.davit.pki.Credential;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.security.GeneralSecurityException;
 import java.util.Base64;
 import java.util.HashMap;
@@ -32,13 +36,27 @@ final class IngressRoutes implements Routes {
 
     private final Cluster cluster;
     private final LiveNetwork live;
-    private final Pods pods;
+    private final Doors pods;
     private final Sessions sessions = new Sessions();
 
-    IngressRoutes(Cluster cluster, LiveNetwork live, Pods pods) {
+    IngressRoutes(Cluster cluster, LiveNetwork live, Doors pods) {
         this.cluster = cluster;
         this.live = live;
         this.pods = pods;
+    }
+
+    /** Finds the address at which a port of a pod is reached. */
+    interface Doors {
+        InetSocketAddress door(Way.Place place) throws IOException;
+    }
+
+    /** At the pod's own address. */
+    static Doors direct(LiveNetwork live) {
+        return place -> live.state().pod(place.pod()).stream()
+                .flatMap(pod -> Addresses.of(pod).stream())
+                .findFirst()
+                .map(address -> new InetSocketAddress(InetAddress.ofLiteral(address), place.port()))
+                .orElseThrow(() -> new IOException("pod " + place.pod() + " has no address"));
     }
 
     @Override
