@@ -55,6 +55,7 @@
     <module>operators/network</module>
     <module>operators/dns</module>
     <module>operators/balancer</module>
+    <module>operators/containers</module>
     <module>operators/controllers</module>
     <module>operators/operator-test</module>
     <module>operators/bench</module>

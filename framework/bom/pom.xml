@@ -179,6 +179,11 @@
       </dependency>
       <dependency>
         <groupId>io.davit</groupId>
+        <artifactId>davit-containers</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.davit</groupId>
         <artifactId>davit-metrics</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -42,6 +42,7 @@ class HouseTest {
                     Room.BENCH.packages(),
                     "io.davit.operator.runtime.connection..",
                     "io.davit.balancer.http..",
+                    "io.davit.containers.cri..",
                     "io.davit.node.server..",
                     "io.davit.node.simulation.http..",
                     "io.davit.storage.encryption.kms..")

@@ -37,6 +37,7 @@ public final class ControllerAccounts {
             Map.entry("local-volumes", ""),
             Map.entry("metrics-server", ""),
             Map.entry("node", ""),
+            Map.entry("node-ipam-controller", "node-controller"),
             Map.entry("node-lifecycle-controller", "node-controller"),
             Map.entry("persistentvolume-attach-detach-controller", "attachdetach-controller"),
             Map.entry("persistentvolume-binder-controller", "persistent-volume-binder"),

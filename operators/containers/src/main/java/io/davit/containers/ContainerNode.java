@@ -1,0 +1,186 @@
+package io.davit.containers;
+
+import io.davit.containers.cri.Cri;
+import io.davit.containers.linux.Mounts;
+import io.davit.containers.network.NodeNetwork;
+import io.davit.containers.pods.CriRuntime;
+import io.davit.containers.pods.NodeContext;
+import io.davit.containers.settings.NodeSettings;
+import io.davit.network.state.NetworkState;
+import io.davit.node.access.Surroundings;
+import io.davit.node.server.KubeletPaths;
+import io.davit.node.server.NodeServer;
+import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.runtime.controller.Cluster;
+import io.davit.operator.runtime.controller.Controller;
+import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.runtime.watch.Watched;
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.PersistentVolume;
+import io.fabric8.kubernetes.api.model.Pod;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The agent of this machine, as a controller for a client that is logged in as the node. */
+public final class ContainerNode implements Controller {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ContainerNode.class);
+    private static final Key STATUS = new Key(null, "status");
+    private static final Duration SOON = Duration.ofMillis(250);
+    private static final int QUICK_TRIES = 40;
+
+    private final NodeSettings settings;
+    private final List<X509Certificate> authorities;
+    private final Runnable ready;
+
+    /**
+     * @param authorities that sign the API server's client certificate
+     * @param ready is run whenever the node has become ready
+     */
+    public ContainerNode(NodeSettings settings, List<X509Certificate> authorities, Runnable ready) {
+        this.settings = settings;
+        this.authorities = authorities;
+        this.ready = ready;
+    }
+
+    @Override
+    public String name() {
+        return "node";
+    }
+
+    @Override
+    public Reconcile start(Cluster cluster) {
+        Work work = new Work(cluster);
+        cluster.wake(STATUS);
+        cluster.wake(NodeNetwork.KEY);
+        return key -> key.equals(STATUS)
+                ? work.heartbeat()
+                : key.equals(NodeNetwork.KEY) ? work.network.reconcile() : work.pods.reconcile(key);
+    }
+
+    private final class Work implements Surroundings {
+
+        private final Cluster cluster;
+        private final NodeNetwork network;
+        private final NodeContext node;
+        private final CriRuntime runtime;
+        private final Watched<Node> nodes;
+        private final NodePods pods;
+        private final Pressure pressure = new Pressure(settings);
+        private final NodeReport report;
+        private final Optional<StaticPods> staticPods;
+        private boolean begun;
+        private int unready = 1;
+
+        Work(Cluster cluster) {
+            this.cluster = cluster;
+            Cri cri = new Cri(settings.socket());
+            cluster.onStop(cri);
+            this.network = new NodeNetwork(cluster, settings, cri);
+            cluster.onStop(network);
+            this.node = new NodeContext(
+                    cluster, settings, cri, network, NodeReport.allocatable(settings), cgroupParent(cri));
+            this.runtime = new CriRuntime(node);
+            cluster.onStop(runtime);
+            this.nodes = cluster.watch(
+                    Node.class, each -> each.getMetadata().getName().equals(settings.name()) ? STATUS : null);
+            this.pods = new NodePods(node, runtime, nodes);
+            NodeServer server = NodeServer.start(
+                    new KubeletPaths(this, runtime.access(this), settings.name()), authorities, settings.listening());
+            cluster.onStop(server);
+            this.report = new NodeReport(node, pressure, server, runtime.version());
+            this.staticPods = settings.staticPods().map(directory -> new StaticPods(cluster, directory));
+            cluster.watch(PersistentVolume.class, any -> null).onChange(change -> reclaim(change.object()));
+        }
+
+        Next heartbeat() throws IOException {
+            if (!begun) {
+                begun = true;
+                runtime.begin();
+            }
+            Optional<Pressure.Crossed> crossed = pressure.measure(cluster.now());
+            Optional<Node> own = nodes.get(new Key(null, settings.name()));
+            Optional<String> problem = report.report(own, cluster.now());
+            if (problem.isEmpty() && unready > 0) {
+                ready.run();
+            }
+            unready = problem.isEmpty() ? 0 : unready + 1;
+            if (unready == QUICK_TRIES) {
+                LOG.warn("Node {} is not ready: {}", settings.name(), problem.orElse(""));
+            }
+            crossed.ifPresent(each -> pods.evict(each, runtime.access(this).usage()));
+            if (staticPods.isPresent() && own.isPresent()) {
+                staticPods.get().sync(own.get(), pods.all());
+            }
+            return Next.after(unready > 0 && unready < QUICK_TRIES ? SOON : NodeReport.INTERVAL);
+        }
+
+        /** Only a volume that is seen released loses its data, never one that is merely missing. */
+        private void reclaim(PersistentVolume volume) {
+            Path directory = node.directory()
+                    .persistentVolumes()
+                    .resolve(volume.getMetadata().getName());
+            if (volume.getSpec().getLocal() != null
+                    && directory.toString().equals(volume.getSpec().getLocal().getPath())
+                    && "Delete".equals(volume.getSpec().getPersistentVolumeReclaimPolicy())
+                    && volume.getStatus() != null
+                    && "Released".equals(volume.getStatus().getPhase())) {
+                Thread.ofVirtual().name("reclaim-volume").start(() -> delete(directory));
+            }
+        }
+
+        private synchronized void delete(Path volume) {
+            try {
+                Mounts.remove(volume);
+            } catch (IOException | UncheckedIOException e) {
+                LOG.warn("The released volume {} was not deleted: {}", volume, e.toString());
+            }
+        }
+
+        private String cgroupParent(Cri cri) {
+            boolean systemd = cri.configuration().replace(" ", "").contains("\"SystemdCgroup\":true");
+            return systemd
+                    ? "kubepods.slice"
+                    : Path.of("/", settings.cgroupRoot(), "kubepods").toString();
+        }
+
+        @Override
+        public ApiClient api(String name) {
+            return cluster.api();
+        }
+
+        @Override
+        public Collection<Pod> pods() {
+            return pods.all();
+        }
+
+        @Override
+        public Optional<Pod> pod(String namespace, String name) {
+            return pods.get(new Key(namespace, name));
+        }
+
+        @Override
+        public NetworkState network() {
+            return network.state();
+        }
+
+        @Override
+        public Instant now() {
+            return cluster.now();
+        }
+
+        @Override
+        public void changed(Pod pod) {
+            cluster.wake(Key.of(pod));
+        }
+    }
+}

@@ -1,0 +1,57 @@
+package io.davit.containers;
+
+import io.davit.containers.linux.Host;
+import io.davit.containers.settings.NodeSettings;
+import io.davit.containers.settings.Thresholds;
+import io.davit.model.quantity.Quantity;
+import io.davit.node.eviction.Shortage;
+import java.io.File;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Measures memory and disk against the eviction thresholds.
+ *
+ * @see <a href="https://kubernetes.io/docs/concepts/scheduling-eviction/node-pressure-eviction/">Node-pressure eviction</a>
+ */
+final class Pressure {
+
+    /** How long a condition outlasts its cause, so that it does not flap. */
+    private static final Duration TRANSITION = Duration.ofMinutes(5);
+
+    /** A threshold that is crossed. */
+    record Crossed(Shortage shortage, String available) {}
+
+    private final NodeSettings settings;
+    private final Map<String, Instant> last = new HashMap<>();
+
+    Pressure(NodeSettings settings) {
+        this.settings = settings;
+    }
+
+    /** Memory comes first. */
+    Optional<Crossed> measure(Instant now) {
+        File disk = settings.directory().toFile();
+        Optional<Crossed> memory = measure(Thresholds.MEMORY, "memory", Host.availableMemory(), Host.memory(), now);
+        Optional<Crossed> storage =
+                measure(Thresholds.DISK, "ephemeral-storage", disk.getUsableSpace(), disk.getTotalSpace(), now);
+        return memory.or(() -> storage);
+    }
+
+    boolean has(String signal, Instant now) {
+        return now.isBefore(last.getOrDefault(signal, Instant.EPOCH).plus(TRANSITION));
+    }
+
+    private Optional<Crossed> measure(String signal, String resource, long available, long capacity, Instant now) {
+        long least = settings.eviction().bytes(signal, capacity);
+        if (available >= least) {
+            return Optional.empty();
+        }
+        last.put(signal, now);
+        return Optional.of(new Crossed(
+                new Shortage(resource, Optional.of(Quantity.ofBytes(least).toString())), available / 1024 + "Ki"));
+    }
+}

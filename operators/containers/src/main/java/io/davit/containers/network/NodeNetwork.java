@@ -1,0 +1,300 @@
+package io.davit.containers.network;
+
+import io.davit.containers.cri.Cri;
+import io.davit.containers.linux.Host;
+import io.davit.containers.linux.NodeException;
+import io.davit.containers.linux.Programs;
+import io.davit.containers.linux.ResolvConf;
+import io.davit.containers.settings.NodeSettings;
+import io.davit.dns.PodDns;
+import io.davit.model.name.Cidr;
+import io.davit.network.policy.Allowance;
+import io.davit.network.policy.Direction;
+import io.davit.network.service.Backend;
+import io.davit.network.service.NodeRules;
+import io.davit.network.service.PortRules;
+import io.davit.network.service.ServiceRules;
+import io.davit.network.service.Usable;
+import io.davit.network.service.Viewpoint;
+import io.davit.network.state.Addresses;
+import io.davit.network.state.LiveNetwork;
+import io.davit.network.state.NetworkState;
+import io.davit.operator.runtime.controller.Cluster;
+import io.davit.operator.runtime.controller.Controller.Next;
+import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.runtime.watch.Watched;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Namespace;
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.PodIP;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/** Keeps the node's network as the cluster's objects describe it. Rules and routes stay when the agent stops, so Services keep working. */
+public final class NodeNetwork implements AutoCloseable {
+
+    /** What the controller reconciles for it. */
+    public static final Key KEY = new Key(null, "network");
+
+    private static final List<Class<? extends HasMetadata>> KINDS =
+            List.of(Namespace.class, Node.class, Pod.class, Service.class, EndpointSlice.class, NetworkPolicy.class);
+    private static final Key API_SERVER = new Key("default", "kubernetes");
+    private static final Duration CHECK = Duration.ofSeconds(30);
+    private static final int DNS_PORT = 53;
+    private static final int USUAL_MTU = 1500;
+
+    private final Cluster cluster;
+    private final NodeSettings settings;
+    private final Cri cri;
+    private final LiveNetwork live;
+    private final Watched<NetworkPolicy> policies;
+
+    /** The addresses of this node's sandboxes by pod uid: they are known here before the pods' statuses have them. */
+    private final Map<String, String> assigned = new ConcurrentHashMap<>();
+
+    private volatile String gateway = "";
+    private volatile String problem = "the node has no podCIDR yet";
+    private @Nullable PodDns dns;
+    private @Nullable ApiRelay relay;
+    private @Nullable Ruleset applied;
+    private @Nullable Map<String, String> routes;
+    private Instant checked = Instant.EPOCH;
+
+    /** To be called while the controller starts. */
+    public NodeNetwork(Cluster cluster, NodeSettings settings, Cri cri) {
+        this.cluster = cluster;
+        this.settings = settings;
+        this.cri = cri;
+        this.live = LiveNetwork.of(cluster, KINDS, new NetworkState());
+        this.policies = cluster.watch(NetworkPolicy.class, any -> KEY);
+        cluster.watch(Service.class, any -> KEY);
+        cluster.watch(EndpointSlice.class, any -> KEY);
+        cluster.watch(Node.class, any -> KEY);
+        cluster.watch(Pod.class, any -> policies.size() == 0 ? null : KEY);
+        cluster.watch(Namespace.class, any -> policies.size() == 0 ? null : KEY);
+    }
+
+    /** Removes the rules, routes and files of a node whose pods are gone. */
+    public static void remove(Cri cri) throws IOException {
+        Programs.feed("add table %s\ndelete table %s\n".formatted(Ruleset.TABLE, Ruleset.TABLE), "nft", "-f", "-");
+        Routes.set(Map.of());
+        Routes.removeGateway();
+        new CniFile(cri).remove();
+    }
+
+    public NetworkState state() {
+        return live.state();
+    }
+
+    /** Why pods cannot be connected. */
+    public Optional<String> problem() {
+        return Optional.of(problem).filter(text -> !text.isEmpty());
+    }
+
+    /** The address of the pods' DNS server. */
+    public String dnsAddress() {
+        return gateway;
+    }
+
+    /** Returns when policies hold for a new sandbox, so that no container runs without them. */
+    public void admit(Pod pod, String address) {
+        String uid = pod.getMetadata().getUid();
+        if (!address.equals(assigned.put(uid, address)) && policies.size() > 0) {
+            try {
+                reconcile();
+            } catch (RuntimeException e) {
+                assigned.remove(uid);
+                throw e;
+            }
+        }
+    }
+
+    /** A pod's sandbox has given its address back. */
+    public void release(String uid) {
+        assigned.remove(uid);
+    }
+
+    public synchronized Next reconcile() {
+        NetworkState network = live.state();
+        Node node = network.node(settings.name()).orElse(null);
+        Cidr range = node == null ? null : podRange(node);
+        if (node == null || range == null) {
+            return Next.change();
+        }
+        try {
+            if (dns == null) {
+                connect(range);
+            }
+            if (cluster.now().isAfter(checked.plus(CHECK))) {
+                forgetWhatIsLost();
+            }
+            route(network);
+            filter(network, node);
+            problem = "";
+        } catch (NodeException e) {
+            problem = String.valueOf(e.getMessage());
+            throw e;
+        }
+        return Next.after(CHECK);
+    }
+
+    private void connect(Cidr range) {
+        gateway = PodRanges.address(range, 1);
+        Routes.setGateway(gateway);
+        try {
+            int mtu = USUAL_MTU;
+            Optional<NetworkInterface> own = Host.interfaceOf(settings.address());
+            if (own.isPresent()) {
+                mtu = Math.min(own.get().getMTU(), USUAL_MTU);
+            }
+            new CniFile(cri).write(range.toString(), mtu, settings.directory().resolve("cni"));
+            List<InetSocketAddress> upstream = ResolvConf.read(settings.resolvConf()).servers().stream()
+                    .filter(server -> !server.equals(gateway))
+                    .map(server -> new InetSocketAddress(server, DNS_PORT))
+                    .toList();
+            dns = PodDns.open(new InetSocketAddress(gateway, DNS_PORT), live.state(), upstream);
+        } catch (IOException e) {
+            throw NodeException.of("cannot serve DNS at " + gateway + ":" + DNS_PORT, e);
+        }
+    }
+
+    /** A reload of the machine's firewall removes all tables, and a link that goes down takes its routes along. */
+    private void forgetWhatIsLost() {
+        checked = cluster.now();
+        routes = null;
+        if (!Programs.run("nft", "list", "tables", "ip").lines().toList().contains("table " + Ruleset.TABLE)) {
+            applied = null;
+        }
+    }
+
+    private void route(NetworkState network) {
+        Map<String, String> wanted = new TreeMap<>();
+        for (Node other : network.nodes()) {
+            Cidr range = podRange(other);
+            if (range != null && !other.getMetadata().getName().equals(settings.name())) {
+                Addresses.of(other).stream()
+                        .filter(NodeNetwork::isV4)
+                        .findFirst()
+                        .ifPresent(address -> wanted.put(range.toString(), address));
+            }
+        }
+        if (!wanted.equals(routes)) {
+            Routes.set(wanted);
+            routes = wanted;
+        }
+    }
+
+    private void filter(NetworkState network, Node node) {
+        NodeRules rules = new NodeRules(network, Viewpoint.of(node));
+        ServiceRules services = new ServiceRules();
+        Set<String> clusterIps = new TreeSet<>();
+        for (Service service : network.services()) {
+            rules.of(Key.of(service)).forEach(port -> services.add(withRelay(port)));
+            Addresses.ofCluster(service).stream().filter(NodeNetwork::isV4).forEach(clusterIps::add);
+        }
+        List<String> ranges = network.nodes().stream()
+                .map(NodeNetwork::podRange)
+                .filter(Objects::nonNull)
+                .map(Cidr::toString)
+                .toList();
+        Ruleset wanted = new Ruleset(gateway, ranges, clusterIps, services);
+        if (policies.size() > 0) {
+            isolate(wanted, network);
+        }
+        if (!wanted.isSameAs(applied)) {
+            Ruleset before = applied;
+            applied = null; // after a failure the table is replaced as a whole
+            Programs.feed(wanted.script(before), "nft", "-f", "-");
+            applied = wanted;
+        }
+    }
+
+    private void isolate(Ruleset rules, NetworkState network) {
+        List<Pod> pods = network.pods().stream()
+                .filter(pod -> !Addresses.hasEnded(pod) && !Addresses.sharesNodesNetwork(pod))
+                .map(this::addressed)
+                .toList();
+        for (Direction direction : Direction.values()) {
+            Map<String, List<Allowance>> isolated = new TreeMap<>();
+            for (Pod pod : pods) {
+                if (settings.name().equals(pod.getSpec().getNodeName())) {
+                    Allowance.of(pod, direction, pods, network)
+                            .ifPresent(allowed -> Addresses.of(pod).stream()
+                                    .filter(NodeNetwork::isV4)
+                                    .forEach(address -> isolated.put(address, allowed)));
+                }
+            }
+            rules.isolate(direction, isolated);
+        }
+    }
+
+    private Pod addressed(Pod pod) {
+        String address = assigned.get(pod.getMetadata().getUid());
+        return address == null || Addresses.of(pod).contains(address)
+                ? pod
+                : new PodBuilder(pod)
+                        .editOrNewStatus()
+                        .withPodIP(address)
+                        .withPodIPs(new PodIP(address))
+                        .endStatus()
+                        .build();
+    }
+
+    /** An API server on loopback publishes no endpoint. */
+    private PortRules withRelay(PortRules port) {
+        if (!port.frontend().key().equals(API_SERVER) || port.usable().any()) {
+            return port;
+        }
+        try {
+            if (relay == null) {
+                relay = new ApiRelay(
+                        gateway, URI.create(cluster.client().getConfiguration().getMasterUrl()));
+            }
+        } catch (IOException e) {
+            throw NodeException.of("cannot listen at " + gateway, e);
+        }
+        List<Backend> own =
+                List.of(new Backend(gateway, relay.port(), settings.name(), true, false, Set.of(), Set.of(), null));
+        return new PortRules(port.frontend(), new Usable(own, own, true, ""));
+    }
+
+    private static @Nullable Cidr podRange(Node node) {
+        return node.getSpec().getPodCIDRs().stream()
+                .map(Cidr::strict)
+                .filter(range -> range != null && range.isV4())
+                .findFirst()
+                .orElse(null);
+    }
+
+    private static boolean isV4(String address) {
+        return !address.contains(":");
+    }
+
+    @Override
+    public synchronized void close() throws IOException {
+        if (dns != null) {
+            dns.close();
+        }
+        if (relay != null) {
+            relay.close();
+        }
+    }
+}

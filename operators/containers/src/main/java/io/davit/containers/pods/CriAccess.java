@@ -1,0 +1,129 @@
+package io.davit.containers.pods;
+
+import io.davit.containers.cri.Cri;
+import io.davit.containers.cri.CriException;
+import io.davit.containers.cri.Streaming;
+import io.davit.containers.linux.Host;
+import io.davit.node.access.ContainerRun;
+import io.davit.node.access.LogLines;
+import io.davit.node.access.PodAccess;
+import io.davit.node.access.PodContainers;
+import io.davit.node.access.Streams;
+import io.davit.node.access.Usage;
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.Pod;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.ConnectException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Logs, exec, attach, port forwarding and usage of real containers. */
+final class CriAccess implements PodAccess {
+
+    /** Rates over a shorter time would be noise. */
+    private static final Duration SHORTEST_WINDOW = Duration.ofSeconds(1);
+
+    private static final String MACHINE = "";
+
+    private final Cri cri;
+    private final Streaming streaming;
+    private final InstantSource clock;
+    private Map<String, Cri.ContainerStats> samples = Map.of();
+    private @Nullable Usage usage;
+    private Instant sampled = Instant.EPOCH;
+
+    CriAccess(Cri cri, InstantSource clock) {
+        this.cri = cri;
+        this.streaming = new Streaming(cri);
+        this.clock = clock;
+    }
+
+    @Override
+    public void logs(ContainerRun run, LogLines lines) throws IOException, InterruptedException {
+        Optional<Cri.ContainerDetails> details = cri.container(CriRuntime.bare(run.id()));
+        if (details.isPresent()) {
+            new LogFile(details.get().log()).read(lines);
+        }
+    }
+
+    @Override
+    public int exec(ContainerRun run, List<String> command, Streams streams) throws IOException {
+        return streaming.exec(CriRuntime.bare(run.id()), command, streams);
+    }
+
+    @Override
+    public void attach(ContainerRun run, Streams streams, LogLines printed) throws IOException {
+        streaming.attach(
+                CriRuntime.bare(run.id()),
+                streams,
+                Boolean.TRUE.equals(run.container().getStdin()));
+    }
+
+    @Override
+    public void forward(Pod pod, int port, InputStream in, OutputStream out) throws IOException {
+        try {
+            Cri.SandboxItem sandbox = cri.sandboxes(pod.getMetadata().getUid()).stream()
+                    .filter(Cri.SandboxItem::ready)
+                    .findFirst()
+                    .orElseThrow(() -> new ConnectException("the pod has no sandbox"));
+            streaming.forward(sandbox.id(), port, in, out);
+        } catch (CriException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    /** Processor time is the mean since the last call, or since the container's start. */
+    @Override
+    public synchronized Usage usage() {
+        Instant now = clock.instant();
+        if (usage == null || now.isAfter(sampled.plus(SHORTEST_WINDOW))) {
+            Map<String, Cri.ContainerStats> current = new HashMap<>();
+            cri.stats().forEach(each -> current.put(each.id(), each));
+            current.put(
+                    MACHINE,
+                    new Cri.ContainerStats(MACHINE, now, Host.busyNanos(), Host.memory() - Host.availableMemory()));
+            usage = new Window(samples, current);
+            samples = current;
+            sampled = now;
+        }
+        return usage;
+    }
+
+    private record Window(Map<String, Cri.ContainerStats> before, Map<String, Cri.ContainerStats> after)
+            implements Usage {
+
+        @Override
+        public Amount of(Pod pod, Container container) {
+            return PodContainers.status(pod, container.getName())
+                    .filter(status -> status.getState().getRunning() != null)
+                    .flatMap(status -> of(
+                            CriRuntime.bare(status.getContainerID()),
+                            Instant.parse(status.getState().getRunning().getStartedAt())))
+                    .orElse(new Amount(0, 0));
+        }
+
+        @Override
+        public Optional<Amount> ofNode() {
+            return of(MACHINE, Host.booted());
+        }
+
+        private Optional<Amount> of(String id, Instant started) {
+            return Optional.ofNullable(after.get(id)).map(last -> {
+                Cri.ContainerStats first = before.getOrDefault(id, new Cri.ContainerStats(id, started, 0, 0));
+                long millis =
+                        Math.max(1, Duration.between(first.at(), last.at()).toMillis());
+                return new Amount(
+                        (long) (Math.max(0, last.cpuNanos() - first.cpuNanos()) * 1_000.0 / millis),
+                        last.workingSetBytes());
+            });
+        }
+    }
+}

@@ -1,0 +1,233 @@
+package io.davit.containers.pods;
+
+import io.davit.containers.cri.Cri;
+import io.davit.containers.cri.Cri.Owner;
+import io.davit.containers.cri.CriException;
+import io.davit.containers.linux.Mounts;
+import io.davit.containers.volumes.NodeDirectory;
+import io.davit.containers.volumes.Sources;
+import io.davit.node.ContainerRuntime;
+import io.davit.node.access.PodAccess;
+import io.davit.node.access.PodContainers;
+import io.davit.node.access.Surroundings;
+import io.davit.operator.runtime.watch.Key;
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.ContainerStatus;
+import io.fabric8.kubernetes.api.model.Pod;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Runs containers on a CRI runtime. Calls for pods of one name never overlap. Closing it stops no container. */
+public final class CriRuntime implements ContainerRuntime, AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(CriRuntime.class);
+    private static final Duration UPKEEP = Duration.ofSeconds(10);
+    private static final long ORPHAN_GRACE = 2;
+
+    private final NodeContext node;
+    private final Cri cri;
+    private final String version;
+    private final PulledImages pulled;
+    private final CriAccess access;
+    private final Relist relist;
+    private final Map<Owner, RunningPod> pods = new ConcurrentHashMap<>();
+
+    /** The pods of which the node may have something. */
+    private final Set<Owner> known = ConcurrentHashMap.newKeySet();
+
+    private final Set<Owner> finished = ConcurrentHashMap.newKeySet();
+    private final ExecutorService background = Executors.newVirtualThreadPerTaskExecutor();
+
+    public CriRuntime(NodeContext node) {
+        this.node = node;
+        this.cri = node.cri();
+        this.version = cri.version();
+        this.pulled = new PulledImages(node.settings().directory().resolve("pulled"), cri);
+        this.access = new CriAccess(cri, node.cluster()::now);
+        this.relist = new Relist(cri, this::notice, () -> known.forEach(this::notice));
+        known.addAll(node.directory().owners());
+    }
+
+    /** Begins to watch the runtime, once the cluster's pods are known. */
+    public void begin() {
+        known.forEach(this::notice);
+        var _ = background.submit(() -> {
+            relist.run();
+            return null;
+        });
+        repeat("update volumes", () -> {
+            Sources sources = new Sources(node.cluster().api());
+            pods.values().forEach(pod -> pod.refreshVolumes(sources));
+        });
+        repeat("rotate logs", this::rotateLogs);
+        repeat("remove unused images", () -> pulled.collect(node.cluster().now()));
+    }
+
+    /** The id without the runtime's name. */
+    static String bare(String id) {
+        return id.substring(id.lastIndexOf('/') + 1);
+    }
+
+    @Override
+    public PodAccess access(Surroundings around) {
+        return access;
+    }
+
+    @Override
+    public String version() {
+        return version;
+    }
+
+    @Override
+    public boolean recordsEvents() {
+        return true;
+    }
+
+    @Override
+    public Sandbox sandbox(Pod pod, String proposed) {
+        return of(pod).sandbox(pod);
+    }
+
+    @Override
+    public boolean isInSandbox(Pod pod, ContainerStatus reported) {
+        return reported.getContainerID() != null && of(pod).isInSandbox(bare(reported.getContainerID()));
+    }
+
+    @Override
+    public Start start(Pod pod, Container container, int attempt, Instant now) {
+        Start start = of(pod).start(pod, container, attempt, now);
+        if (start instanceof Started
+                && (!"Always".equals(pod.getSpec().getRestartPolicy())
+                        || pod.getSpec().getInitContainers().contains(container))) {
+            relist.hurry();
+        }
+        return start;
+    }
+
+    @Override
+    public State look(Pod pod, Container container, ContainerStatus reported, Instant now) {
+        return of(pod).look(pod, container, reported, now);
+    }
+
+    @Override
+    public Ended stop(Pod pod, Container container, Instant asked, Instant deadline) {
+        String id = PodContainers.status(pod, container.getName())
+                .filter(status -> status.getState().getRunning() != null)
+                .map(status -> bare(status.getContainerID()))
+                .orElseGet(() -> latest(pod, container));
+        return of(pod).stop(pod, container, id, deadline);
+    }
+
+    /** Of a container whose start is not reported yet. */
+    private String latest(Pod pod, Container container) {
+        return cri.containers(pod.getMetadata().getUid()).stream()
+                .filter(each -> each.name().equals(container.getName()))
+                .map(Cri.ContainerItem::id)
+                .reduce("missing", (earlier, later) -> later);
+    }
+
+    /** Kills what still runs of a pod that has ended, and frees its address and volumes. Its logs stay. */
+    public void finish(Pod pod) throws IOException {
+        Owner owner = Owner.of(pod);
+        known.add(owner);
+        if (!finished.contains(owner)) {
+            forget(owner);
+            cri.sandboxes(owner.uid()).forEach(sandbox -> cri.stopSandbox(sandbox.id()));
+            Mounts.remove(node.directory().of(owner).resolve("subpaths"));
+            Mounts.remove(node.directory().of(owner).resolve("volumes"));
+            finished.add(owner);
+        }
+    }
+
+    /**
+     * Removes everything of the former pods of a name.
+     *
+     * @param current the uid of the pod that has the name now; empty if there is none
+     */
+    public void removeOthers(Key name, String current) throws IOException {
+        for (Owner owner : List.copyOf(known)) {
+            if (owner.pod().equals(name) && !owner.uid().equals(current)) {
+                forget(owner);
+                remove(cri, node.directory(), owner);
+                known.remove(owner);
+                finished.remove(owner);
+            }
+        }
+    }
+
+    /** Removes a pod's containers, sandboxes, mounts and files. */
+    public static void remove(Cri cri, NodeDirectory directory, Owner owner) throws IOException {
+        cri.containers(owner.uid()).stream()
+                .filter(each -> each.phase() == Cri.Phase.RUNNING)
+                .forEach(each -> cri.stopContainer(each.id(), ORPHAN_GRACE));
+        for (Cri.SandboxItem sandbox : cri.sandboxes(owner.uid())) {
+            cri.stopSandbox(sandbox.id());
+            cri.removeSandbox(sandbox.id());
+        }
+        cri.containers(owner.uid()).forEach(each -> cri.removeContainer(each.id()));
+        Mounts.remove(directory.of(owner));
+    }
+
+    private void forget(Owner owner) {
+        Optional.ofNullable(pods.remove(owner)).ifPresent(RunningPod::close);
+        node.network().release(owner.uid());
+    }
+
+    private RunningPod of(Pod pod) {
+        Owner owner = Owner.of(pod);
+        known.add(owner);
+        return pods.computeIfAbsent(
+                owner, any -> new RunningPod(node, pulled, version.substring(0, version.lastIndexOf('/') + 1)));
+    }
+
+    private void notice(Owner owner) {
+        known.add(owner);
+        node.cluster().wake(owner.pod());
+    }
+
+    private void rotateLogs() throws IOException {
+        for (Cri.ContainerItem container : cri.containers("")) {
+            if (container.phase() == Cri.Phase.RUNNING) {
+                Path logs = node.directory().of(container.owner()).resolve("logs");
+                new LogFile(logs.resolve(container.name()).resolve(container.attempt() + ".log"))
+                        .rotate(() -> cri.reopenLog(container.id()));
+            }
+        }
+    }
+
+    private interface Chore {
+        void run() throws IOException;
+    }
+
+    private void repeat(String what, Chore chore) {
+        var _ = background.submit(() -> {
+            while (true) {
+                Thread.sleep(UPKEEP);
+                try {
+                    chore.run();
+                } catch (CriException e) {
+                    LOG.debug("Could not {}: {}", what, e.getMessage());
+                } catch (IOException | RuntimeException e) {
+                    LOG.warn("Could not {}: {}", what, e.toString());
+                }
+            }
+        });
+    }
+
+    @Override
+    public void close() {
+        background.shutdownNow();
+        pods.values().forEach(RunningPod::close);
+    }
+}

@@ -1,0 +1,32 @@
+package io.davit.containers.pods;
+
+import io.davit.containers.cri.Cri;
+import io.davit.containers.network.NodeNetwork;
+import io.davit.containers.settings.NodeSettings;
+import io.davit.containers.volumes.NodeDirectory;
+import io.davit.operator.runtime.controller.Cluster;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Quantity;
+import java.util.Map;
+
+/**
+ * What all pods of a node share.
+ *
+ * @param cgroupParent of all sandboxes, in the form of the runtime's cgroup driver
+ */
+public record NodeContext(
+        Cluster cluster,
+        NodeSettings settings,
+        Cri cri,
+        NodeNetwork network,
+        Map<String, Quantity> allocatable,
+        String cgroupParent) {
+
+    public NodeDirectory directory() {
+        return new NodeDirectory(settings.directory());
+    }
+
+    PodEvents events(Pod pod) {
+        return new PodEvents(cluster.events(), pod);
+    }
+}

@@ -1,0 +1,109 @@
+package io.davit.containers.pods;
+
+import io.davit.containers.linux.Host;
+import io.davit.containers.linux.ResolvConf;
+import io.davit.network.state.Addresses;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodDNSConfig;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A pod's host name, hosts file and resolver.
+ *
+ * @see <a href="https://kubernetes.io/docs/concepts/services-networking/dns-pod-service/">DNS for Services and Pods</a>
+ */
+record PodNames(Pod pod) {
+
+    private static final String DOMAIN = "cluster.local";
+    private static final int LONGEST = 63;
+    private static final int MOST_SERVERS = 3;
+
+    /** Empty in the node's network, where the node's name holds. */
+    String hostname() {
+        if (Addresses.sharesNodesNetwork(pod)) {
+            return "";
+        }
+        return Boolean.TRUE.equals(pod.getSpec().getSetHostnameAsFQDN())
+                ? qualified().orElse(shortName())
+                : shortName();
+    }
+
+    String hosts(String address) {
+        StringBuilder hosts = new StringBuilder("# Kubernetes-managed hosts file.\n");
+        if (Addresses.sharesNodesNetwork(pod)) {
+            hosts.append(Host.text("/etc/hosts")).append('\n');
+        } else {
+            hosts.append("127.0.0.1\tlocalhost\n::1\tlocalhost ip6-localhost ip6-loopback\n");
+            hosts.append(address)
+                    .append('\t')
+                    .append(qualified().map(name -> name + "\t").orElse(""))
+                    .append(shortName())
+                    .append('\n');
+        }
+        pod.getSpec()
+                .getHostAliases()
+                .forEach(alias -> hosts.append(alias.getIp())
+                        .append('\t')
+                        .append(String.join("\t", alias.getHostnames()))
+                        .append('\n'));
+        return hosts.toString();
+    }
+
+    /** @param server the cluster's DNS server on this node */
+    ResolvConf resolver(String server, ResolvConf node) {
+        String policy = Objects.requireNonNullElse(pod.getSpec().getDnsPolicy(), "ClusterFirst");
+        ResolvConf base;
+        if (policy.equals("None")) {
+            base = ResolvConf.EMPTY;
+        } else if (policy.equals("Default") || (policy.equals("ClusterFirst") && Addresses.sharesNodesNetwork(pod))) {
+            base = Addresses.sharesNodesNetwork(pod) ? node : reachable(node, server);
+        } else {
+            List<String> own = List.of(pod.getMetadata().getNamespace() + ".svc." + DOMAIN, "svc." + DOMAIN, DOMAIN);
+            base = new ResolvConf(List.of(server), joined(own, node.searches()), List.of("ndots:5"));
+        }
+        PodDNSConfig more = Objects.requireNonNullElseGet(pod.getSpec().getDnsConfig(), PodDNSConfig::new);
+        Map<String, String> options = new LinkedHashMap<>();
+        base.options().forEach(option -> options.put(option.split(":")[0], option));
+        more.getOptions()
+                .forEach(option -> options.put(
+                        option.getName(),
+                        option.getName() + (option.getValue() == null ? "" : ":" + option.getValue())));
+        return new ResolvConf(
+                joined(base.servers(), more.getNameservers()).stream()
+                        .limit(MOST_SERVERS)
+                        .toList(),
+                joined(base.searches(), more.getSearches()),
+                List.copyOf(options.values()));
+    }
+
+    /** A pod cannot reach a resolver on the node's loopback, such as systemd's, but the node's DNS server forwards to it. */
+    private static ResolvConf reachable(ResolvConf node, String server) {
+        return new ResolvConf(
+                node.servers().stream()
+                        .map(each -> each.startsWith("127.") ? server : each)
+                        .toList(),
+                node.searches(),
+                node.options());
+    }
+
+    private String shortName() {
+        String name = Objects.requireNonNullElse(
+                pod.getSpec().getHostname(), pod.getMetadata().getName());
+        return name.length() <= LONGEST ? name : name.substring(0, LONGEST).replaceAll("[-.]+$", "");
+    }
+
+    private Optional<String> qualified() {
+        return Optional.ofNullable(pod.getSpec().getSubdomain())
+                .map(subdomain -> String.join(
+                        ".", shortName(), subdomain, pod.getMetadata().getNamespace(), "svc", DOMAIN));
+    }
+
+    private static List<String> joined(List<String> first, List<String> second) {
+        return Stream.concat(first.stream(), second.stream()).distinct().toList();
+    }
+}

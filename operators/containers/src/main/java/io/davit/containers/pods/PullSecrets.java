@@ -1,0 +1,74 @@
+package io.davit.containers.pods;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.davit.containers.cri.Message;
+import io.davit.containers.linux.NodeException;
+import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.runtime.api.Kind;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Secret;
+import java.io.IOException;
+import java.util.Base64;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Finds registry credentials in a pod's {@code imagePullSecrets}. */
+final class PullSecrets {
+
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private PullSecrets() {}
+
+    /** The {@code AuthConfig} of the first Secret that has an entry for the image. */
+    static Optional<Message> find(ApiClient api, Pod pod, String image) {
+        return pod.getSpec().getImagePullSecrets().stream()
+                .flatMap(name ->
+                        api.get(Kind.of(Secret.class), pod.getMetadata().getNamespace(), name.getName()).stream())
+                .flatMap(secret -> entry(secret, image).stream())
+                .findFirst()
+                .map(PullSecrets::auth);
+    }
+
+    /** The entry whose registry and path are the longest prefix of the image's name. */
+    static Optional<JsonNode> entry(Secret secret, String image) {
+        String name = ImageName.qualified(image);
+        JsonNode entries = secret.getData().containsKey(".dockercfg")
+                ? read(secret, ".dockercfg")
+                : read(secret, ".dockerconfigjson").path("auths");
+        return entries.properties().stream()
+                .filter(each -> Stream.of("/", ":", "@").anyMatch(next -> isUnder(name, scope(each.getKey()), next)))
+                .max(Comparator.comparingInt(each -> scope(each.getKey()).length()))
+                .map(Map.Entry::getValue);
+    }
+
+    /** After a bare host, a colon begins a port: that is another registry. */
+    private static boolean isUnder(String image, String scope, String next) {
+        return image.startsWith(scope + next) && (next.equals("/") || scope.contains("/"));
+    }
+
+    private static String scope(String key) {
+        return key.replaceFirst("^https?://", "")
+                .replaceFirst("(/v[12])?/*$", "")
+                .replaceFirst("^(index|registry-1)\\.docker\\.io", "docker.io");
+    }
+
+    private static JsonNode read(Secret secret, String key) {
+        try {
+            return JSON.readTree(Base64.getDecoder().decode(secret.getData().getOrDefault(key, "")));
+        } catch (IOException e) {
+            // The parser's message would quote the secret.
+            throw new NodeException("the pull secret " + secret.getMetadata().getName() + " is not valid JSON");
+        }
+    }
+
+    private static Message auth(JsonNode entry) {
+        return new Message()
+                .text(1, entry.path("username").asText())
+                .text(2, entry.path("password").asText())
+                .text(3, entry.path("auth").asText())
+                .text(5, entry.path("identitytoken").asText());
+    }
+}

@@ -1,0 +1,81 @@
+package io.davit.containers.pods;
+
+import io.davit.containers.cri.Cri;
+import java.io.IOException;
+import java.nio.file.FileStore;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The images that the agent has pulled, as one empty file each. Only these are ever removed: a loaded image may exist nowhere else. */
+final class PulledImages {
+
+    private static final Logger LOG = LoggerFactory.getLogger(PulledImages.class);
+    private static final double HIGH = 0.85;
+    private static final double LOW = 0.80;
+    private static final Duration MINIMUM_AGE = Duration.ofMinutes(2);
+
+    private final Path directory;
+    private final Cri cri;
+
+    PulledImages(Path directory, Cri cri) {
+        this.directory = directory;
+        this.cri = cri;
+    }
+
+    void add(String id) {
+        try {
+            Files.writeString(Files.createDirectories(directory).resolve(id), "");
+        } catch (IOException e) {
+            LOG.warn("The image {} will not be garbage collected: {}", id, e.toString());
+        }
+    }
+
+    /** When the images' file system is 85% full, removes unused ones, the oldest first, until it is 80% full. */
+    void collect(Instant now) throws IOException {
+        if (Files.isDirectory(directory)) {
+            FileStore disk = Files.getFileStore(cri.imageDirectory());
+            long used = disk.getTotalSpace() - disk.getUsableSpace();
+            if (used >= HIGH * disk.getTotalSpace()) {
+                free(used - (long) (LOW * disk.getTotalSpace()), now);
+            }
+        }
+    }
+
+    private void free(long bytes, Instant now) throws IOException {
+        Set<String> inUse =
+                cri.containers("").stream().map(Cri.ContainerItem::imageId).collect(Collectors.toSet());
+        for (Cri.Image image : unused(cri.images(), inUse, bytes, now)) {
+            LOG.info("Removing image {} to free {} bytes", image.names(), image.size());
+            cri.removeImage(image.id());
+            Files.delete(directory.resolve(image.id()));
+        }
+    }
+
+    /** Those to remove in order to free so many bytes. */
+    List<Cri.Image> unused(List<Cri.Image> all, Set<String> inUse, long bytes, Instant now) {
+        ToLongFunction<Cri.Image> pulledAt =
+                image -> directory.resolve(image.id()).toFile().lastModified();
+        List<Cri.Image> chosen = new ArrayList<>();
+        long missing = bytes;
+        for (Cri.Image image :
+                all.stream().sorted(Comparator.comparingLong(pulledAt)).toList()) {
+            long at = pulledAt.applyAsLong(image);
+            boolean used = inUse.contains(image.id()) || image.names().stream().anyMatch(inUse::contains);
+            if (missing > 0 && !used && at > 0 && at < now.minus(MINIMUM_AGE).toEpochMilli()) {
+                chosen.add(image);
+                missing -= image.size();
+            }
+        }
+        return chosen;
+    }
+}

@@ -1,0 +1,159 @@
+package io.davit.containers.pods;
+
+import io.davit.containers.cri.CriException;
+import io.davit.node.ContainerRuntime;
+import io.davit.operator.runtime.watch.Key;
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.ContainerStatus;
+import io.fabric8.kubernetes.api.model.LifecycleHandler;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Probe;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** What the agent does in the background for one run of a container: probing it, and stopping it. */
+final class RunningContainer implements Probes.Listener, AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(RunningContainer.class);
+    private static final long SHORTEST_GRACE = 2;
+    private static final Duration RETRY = Duration.ofSeconds(1);
+
+    private final NodeContext node;
+    private final Pod pod;
+    private final Container container;
+    private final String id;
+    private final Actions actions;
+    private final List<Thread> stopping = new ArrayList<>();
+    private @Nullable Probes probes;
+    private Instant deadline = Instant.MAX;
+
+    RunningContainer(NodeContext node, Pod pod, Container container, String id) {
+        this.node = node;
+        this.pod = pod;
+        this.container = container;
+        this.id = id;
+        this.actions = new Actions(
+                node.cri(),
+                container,
+                id,
+                Objects.requireNonNullElse(pod.getStatus().getPodIP(), ""));
+    }
+
+    /** Probing begins with the first call. */
+    synchronized ContainerRuntime.Running state(ContainerStatus reported) {
+        if (probes == null && stopping.isEmpty()) {
+            probes = new Probes(container, reported, actions::probe, this, node.cluster()::now);
+        }
+        boolean finishes =
+                pod.getSpec().getInitContainers().contains(container) && !"Always".equals(container.getRestartPolicy());
+        return new ContainerRuntime.Running(
+                probes != null && probes.isStarted(),
+                probes != null && probes.isReady() && !finishes,
+                Optional.empty(),
+                Optional.empty());
+    }
+
+    /** Returns when the hook has run. A container whose hook fails is stopped. */
+    void postStart() throws InterruptedException {
+        LifecycleHandler hook = container.getLifecycle() == null
+                ? null
+                : container.getLifecycle().getPostStart();
+        if (hook != null && actions.hook(hook, Duration.ofMinutes(10)).isPresent()) {
+            node.events(pod).warning("FailedPostStartHook", "PostStartHook failed");
+            restart("FailedPostStartHook", null);
+        }
+    }
+
+    /** Stops it while its pod goes on. */
+    synchronized void restart(String message, @Nullable Long graceSeconds) {
+        if (stopping.isEmpty()) {
+            long grace = graceSeconds != null
+                    ? graceSeconds
+                    : Objects.requireNonNullElse(pod.getSpec().getTerminationGracePeriodSeconds(), 30L);
+            stop(message, node.cluster().now().plusSeconds(grace));
+        }
+    }
+
+    /** Begins to stop it, unless that is under way with the same or an earlier deadline. The pod is woken when it has ended. */
+    synchronized void stop(String message, Instant by) {
+        if (by.isBefore(deadline)) {
+            boolean first = stopping.isEmpty();
+            deadline = by;
+            if (first) {
+                node.events(pod).normal("Killing", message);
+            }
+            stopping.add(Thread.ofVirtual().name("stop-container").start(() -> terminate(first, by)));
+            if (probes != null) {
+                probes.close();
+            }
+        }
+    }
+
+    private void terminate(boolean withHook, Instant by) {
+        try {
+            LifecycleHandler hook = container.getLifecycle() == null
+                    ? null
+                    : container.getLifecycle().getPreStop();
+            if (withHook
+                    && hook != null
+                    && left(by) > 0
+                    && actions.hook(hook, Duration.ofSeconds(left(by))).isPresent()) {
+                node.events(pod).warning("FailedPreStopHook", "PreStopHook failed");
+            }
+            while (!signal(by)) {
+                Thread.sleep(RETRY);
+            }
+            changed();
+        } catch (InterruptedException e) {
+            LOG.trace("The container has ended, or the agent stops");
+        }
+    }
+
+    private boolean signal(Instant by) {
+        try {
+            node.cri().stopContainer(id, Math.max(SHORTEST_GRACE, left(by)));
+            return true;
+        } catch (CriException e) {
+            LOG.debug("Container {} of {} was not stopped: {}", container.getName(), Key.of(pod), e.getMessage());
+            return false;
+        }
+    }
+
+    private long left(Instant by) {
+        return Math.ceilDiv(Duration.between(node.cluster().now(), by).toMillis(), 1_000);
+    }
+
+    @Override
+    public void failed(String probe, String output) {
+        node.events(pod).warning("Unhealthy", probe + " probe failed: " + output);
+    }
+
+    @Override
+    public void changed() {
+        node.cluster().wake(Key.of(pod));
+    }
+
+    @Override
+    public void unhealthy(String name, Probe probe) {
+        String then = "Never".equals(pod.getSpec().getRestartPolicy()) ? "" : ", will be restarted";
+        restart(
+                "Container %s failed %s probe%s".formatted(container.getName(), name, then),
+                probe.getTerminationGracePeriodSeconds());
+        changed();
+    }
+
+    @Override
+    public synchronized void close() {
+        stopping.forEach(Thread::interrupt);
+        if (probes != null) {
+            probes.close();
+        }
+    }
+}

@@ -1,0 +1,322 @@
+package io.davit.containers.pods;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.davit.containers.cri.Cri;
+import io.davit.containers.cri.Cri.ContainerDetails;
+import io.davit.containers.cri.Cri.ContainerItem;
+import io.davit.containers.cri.Cri.Phase;
+import io.davit.containers.cri.Cri.SandboxItem;
+import io.davit.containers.cri.CriException;
+import io.davit.containers.linux.NodeException;
+import io.davit.containers.volumes.PodVolumes;
+import io.davit.containers.volumes.Sources;
+import io.davit.network.state.Addresses;
+import io.davit.node.ContainerRuntime.Ended;
+import io.davit.node.ContainerRuntime.Prepared;
+import io.davit.node.ContainerRuntime.Refused;
+import io.davit.node.ContainerRuntime.Sandbox;
+import io.davit.node.ContainerRuntime.Start;
+import io.davit.node.ContainerRuntime.Started;
+import io.davit.node.ContainerRuntime.State;
+import io.davit.node.ContainerRuntime.Unprepared;
+import io.davit.operator.runtime.api.Kind;
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.ContainerStatus;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.node.v1.RuntimeClass;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One pod on the runtime. Every step first looks at what the runtime has, so it can be repeated after a crash of either side; nothing here needs to outlive
+ * the process.
+ */
+final class RunningPod implements AutoCloseable {
+
+    /** The current run of a container, and the one before for {@code kubectl logs --previous}. */
+    private static final int KEPT_RUNS = 2;
+
+    private static final int LONGEST_MESSAGE = 4096;
+    private static final int KILLED = 137;
+
+    private final NodeContext node;
+    private final Cri cri;
+    private final String scheme;
+    private final PodVolumes volumes;
+    private final Pulls pulls;
+    private final Map<String, RunningContainer> running = new ConcurrentHashMap<>();
+
+    /** The pod whose volumes are set up, as it was last seen. */
+    private volatile @Nullable Pod mounted;
+
+    private @Nullable SandboxItem sandbox;
+    private List<SandboxItem> sandboxes = List.of();
+    private List<ContainerItem> containers = List.of();
+
+    /** @param scheme what the ids in a status begin with, such as {@code containerd://} */
+    RunningPod(NodeContext node, PulledImages pulled, String scheme) {
+        this.node = node;
+        this.cri = node.cri();
+        this.scheme = scheme;
+        this.volumes = new PodVolumes(node.cluster().api(), node.directory(), node.allocatable());
+        this.pulls = new Pulls(node, pulled);
+    }
+
+    Sandbox sandbox(Pod pod) {
+        try {
+            volumes.setUp(pod, node.cluster().now());
+            mounted = pod;
+        } catch (NodeException e) {
+            return new Unprepared("FailedMount", String.valueOf(e.getMessage()));
+        }
+        String uid = pod.getMetadata().getUid();
+        sandboxes = cri.sandboxes(uid);
+        containers = sandboxes.isEmpty() ? List.of() : cri.containers(uid);
+        Optional<String> present = sandboxes.isEmpty() || !sandboxes.getLast().ready()
+                ? Optional.empty()
+                : address(pod, sandboxes.getLast());
+        if (present.isPresent()) {
+            return prepared(pod, sandboxes.getLast(), present.get());
+        }
+        Optional<String> problem = node.network().problem();
+        if (problem.isPresent()) {
+            return new Unprepared("NetworkNotReady", "network is not ready: " + problem.get());
+        }
+        try {
+            SandboxItem created = createSandbox(pod);
+            return prepared(
+                    pod, created, address(pod, created).orElseThrow(() -> new NodeException("it has no address")));
+        } catch (CriException | NodeException e) {
+            return new Unprepared("FailedCreatePodSandBox", "Failed to create pod sandbox: " + e.getMessage());
+        }
+    }
+
+    private Sandbox prepared(Pod pod, SandboxItem current, String address) {
+        sandbox = current;
+        node.network().admit(pod, address);
+        return new Prepared(address);
+    }
+
+    private Optional<String> address(Pod pod, SandboxItem of) {
+        return Optional.of(Addresses.sharesNodesNetwork(pod) ? node.settings().address() : cri.address(of.id()))
+                .filter(text -> !text.isEmpty());
+    }
+
+    private SandboxItem createSandbox(Pod pod) {
+        if (!sandboxes.isEmpty()) {
+            node.events(pod).normal("SandboxChanged", "Pod sandbox changed, it will be killed and re-created.");
+            sandboxes.forEach(old -> cri.stopSandbox(old.id()));
+        }
+        int attempt = sandboxes.isEmpty() ? 0 : sandboxes.getLast().attempt() + 1;
+        String id = cri.runSandbox(new PodConfigs(pod, node).sandbox(attempt), handler(pod));
+        return new SandboxItem(id, Cri.Owner.of(pod), attempt, true);
+    }
+
+    private String handler(Pod pod) {
+        String name = pod.getSpec().getRuntimeClassName();
+        return name == null
+                ? ""
+                : node.cluster()
+                        .api()
+                        .get(Kind.of(RuntimeClass.class), null, name)
+                        .orElseThrow(() -> new NodeException("RuntimeClass \"" + name + "\" not found"))
+                        .getHandler();
+    }
+
+    boolean isInSandbox(String id) {
+        return containers.stream().anyMatch(each -> each.id().equals(id) && isInSandbox(each));
+    }
+
+    private boolean isInSandbox(ContainerItem container) {
+        return sandbox != null && container.sandbox().equals(sandbox.id());
+    }
+
+    Start start(Pod pod, Container container, int attempt, Instant now) {
+        ContainerItem unreported = runs(container).stream()
+                .filter(each -> each.attempt() >= attempt)
+                .findFirst()
+                .orElse(null);
+        ContainerDetails details =
+                unreported == null ? null : cri.container(unreported.id()).orElse(null);
+        if (unreported != null && details != null) {
+            if (details.phase() == Phase.CREATED && isInSandbox(unreported)) {
+                return run(pod, container, unreported.id());
+            }
+            if (!wasInterrupted(details)) {
+                return started(unreported.id(), details);
+            }
+            cri.removeContainer(unreported.id());
+        }
+        return pulls.with(pod, container, now, image -> create(pod, container, attempt, image));
+    }
+
+    /** Whether it never ran because the agent, the runtime or its sandbox went away during its start. */
+    private static boolean wasInterrupted(ContainerDetails details) {
+        return details.started().equals(Instant.EPOCH)
+                && details.phase() != Phase.RUNNING
+                && (!details.reason().equals("StartError") || details.message().contains("context canceled"));
+    }
+
+    private Start create(Pod pod, Container container, int attempt, Cri.Image image) {
+        SandboxItem current = Objects.requireNonNull(sandbox, "the agent asks for the sandbox first");
+        PodConfigs configs = new PodConfigs(pod, node);
+        String id;
+        try {
+            id = cri.createContainer(
+                    current.id(),
+                    configs.container(container, attempt, image, volumes),
+                    configs.sandbox(current.attempt()));
+        } catch (NodeException e) {
+            return new Refused("CreateContainerConfigError", String.valueOf(e.getMessage()));
+        } catch (CriException e) {
+            if (e.isUnavailable()) {
+                throw e;
+            }
+            return new Refused("CreateContainerError", String.valueOf(e.getMessage()));
+        }
+        node.events(pod).normal("Created", "Container created");
+        Start start = run(pod, container, id);
+        removeOldRuns(pod, container);
+        return start;
+    }
+
+    private Start run(Pod pod, Container container, String id) {
+        try {
+            cri.startContainer(id);
+            node.events(pod).normal("Started", "Container started");
+            running(pod, container, id).postStart();
+        } catch (CriException e) {
+            if (e.isUnavailable()) {
+                throw e;
+            }
+            if (cri.container(id)
+                    .filter(details -> details.phase() == Phase.CREATED)
+                    .isPresent()) {
+                return new Refused("RunContainerError", String.valueOf(e.getMessage()));
+            }
+            node.events(pod).warning("Failed", "Error: " + e.getMessage()); // it has ended with StartError
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        return started(id, cri.container(id).orElseThrow(() -> new NodeException("container " + id + " has vanished")));
+    }
+
+    private Started started(String id, ContainerDetails details) {
+        return new Started(
+                scheme + id,
+                details.imageId(),
+                details.started().equals(Instant.EPOCH) ? details.created() : details.started());
+    }
+
+    /** After a new run has been added to those that were listed. */
+    private void removeOldRuns(Pod pod, Container container) {
+        List<ContainerItem> before = runs(container);
+        for (ContainerItem old : before.subList(0, Math.max(0, before.size() - (KEPT_RUNS - 1)))) {
+            Optional<ContainerDetails> details = cri.container(old.id());
+            cri.removeContainer(old.id());
+            details.ifPresent(found -> new LogFile(found.log()).delete());
+            var _ = PodConfigs.terminationLog(node.directory().of(pod), old.name(), old.attempt())
+                    .toFile()
+                    .delete();
+        }
+        sandboxes.stream()
+                .filter(old -> !old.equals(sandbox)
+                        && containers.stream().noneMatch(each -> each.sandbox().equals(old.id())))
+                .forEach(old -> cri.removeSandbox(old.id()));
+    }
+
+    private List<ContainerItem> runs(Container container) {
+        return containers.stream()
+                .filter(each -> each.name().equals(container.getName()))
+                .toList();
+    }
+
+    State look(Pod pod, Container container, ContainerStatus reported, Instant now) {
+        String id = CriRuntime.bare(reported.getContainerID());
+        ContainerDetails details = cri.container(id).orElse(null);
+        if (details == null || details.phase() == Phase.EXITED) {
+            return ended(pod, container, id, details, now);
+        }
+        RunningContainer run = running(pod, container, id);
+        if (details.phase() == Phase.UNKNOWN) {
+            run.restart("Container is in 'unknown' state, try killing it before restart", 0L);
+        } else if (!container.getImage().equals(details.annotations().get(PodConfigs.IMAGE))) {
+            run.restart("Container %s definition changed, will be restarted".formatted(container.getName()), null);
+        }
+        return run.state(reported);
+    }
+
+    /** An end in the future while it still runs. */
+    Ended stop(Pod pod, Container container, String id, Instant deadline) {
+        Instant now = node.cluster().now();
+        ContainerDetails details = cri.container(id).orElse(null);
+        if (details == null || details.phase() == Phase.EXITED) {
+            return ended(pod, container, id, details, deadline.isBefore(now) ? deadline : now.minusSeconds(1));
+        }
+        running(pod, container, id).stop("Stopping container " + container.getName(), deadline);
+        return Ended.with(KILLED, now.plusSeconds(10));
+    }
+
+    private Ended ended(Pod pod, Container container, String id, @Nullable ContainerDetails details, Instant noticed) {
+        Optional.ofNullable(running.remove(id)).ifPresent(RunningContainer::close);
+        if (details == null) {
+            return new Ended(
+                    KILLED,
+                    "ContainerStatusUnknown",
+                    noticed,
+                    Optional.of("The container could not be located when the pod was terminated"));
+        }
+        String message = (details.message() + " " + terminationMessage(pod, container, details)).strip();
+        String reason = details.reason().isEmpty()
+                ? Ended.with(details.exitCode(), noticed).reason()
+                : details.reason();
+        return new Ended(
+                details.exitCode(),
+                reason,
+                details.finished(),
+                Optional.of(message).filter(text -> !text.isEmpty()));
+    }
+
+    private String terminationMessage(Pod pod, Container container, ContainerDetails details) {
+        try (InputStream in = Files.newInputStream(
+                PodConfigs.terminationLog(node.directory().of(pod), container.getName(), details.attempt()))) {
+            String written = new String(in.readNBytes(LONGEST_MESSAGE), UTF_8);
+            boolean fromLog = written.isEmpty()
+                    && details.exitCode() != 0
+                    && "FallbackToLogsOnError".equals(container.getTerminationMessagePolicy());
+            return fromLog ? new LogFile(details.log()).end() : written;
+        } catch (IOException e) {
+            return "";
+        }
+    }
+
+    private RunningContainer running(Pod pod, Container container, String id) {
+        return running.computeIfAbsent(id, any -> new RunningContainer(node, pod, container, id));
+    }
+
+    /** From any thread. */
+    void refreshVolumes(Sources sources) {
+        Pod pod = mounted;
+        if (pod != null) {
+            volumes.refresh(pod, sources, node.cluster().now())
+                    .forEach(failure -> node.events(pod).warning("FailedMount", failure));
+        }
+    }
+
+    /** Ends the background work; the containers go on. */
+    @Override
+    public void close() {
+        volumes.close();
+        pulls.cancel();
+        running.values().forEach(RunningContainer::close);
+    }
+}

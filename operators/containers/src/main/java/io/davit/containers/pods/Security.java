@@ -1,0 +1,212 @@
+package io.davit.containers.pods;
+
+import io.davit.containers.cri.Cri;
+import io.davit.containers.cri.Message;
+import io.davit.containers.linux.NodeException;
+import io.fabric8.kubernetes.api.model.AppArmorProfile;
+import io.fabric8.kubernetes.api.model.Capabilities;
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodSecurityContext;
+import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.SELinuxOptions;
+import io.fabric8.kubernetes.api.model.SeccompProfile;
+import io.fabric8.kubernetes.api.model.SecurityContext;
+import io.fabric8.kubernetes.api.model.Sysctl;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Translates security contexts. Settings of a container win over those of its pod. */
+final class Security {
+
+    private static final int POD = 0;
+    private static final int CONTAINER = 1;
+    private static final int NODE = 2;
+    private static final int TARGET = 3;
+
+    /** What {@code procMount: Default} means; the runtime has no default of its own. */
+    private static final List<String> MASKED = List.of(
+            "/proc/asound",
+            "/proc/acpi",
+            "/proc/interrupts",
+            "/proc/kcore",
+            "/proc/keys",
+            "/proc/latency_stats",
+            "/proc/timer_list",
+            "/proc/timer_stats",
+            "/proc/sched_debug",
+            "/proc/scsi",
+            "/sys/firmware",
+            "/sys/devices/virtual/powercap");
+
+    private static final List<String> READ_ONLY =
+            List.of("/proc/bus", "/proc/fs", "/proc/irq", "/proc/sys", "/proc/sysrq-trigger");
+
+    /** The sysctls that affect no other pod. */
+    private static final Set<String> SAFE_SYSCTLS = Set.of(
+            "kernel.shm_rmid_forced",
+            "net.ipv4.ip_local_port_range",
+            "net.ipv4.tcp_syncookies",
+            "net.ipv4.ping_group_range",
+            "net.ipv4.ip_unprivileged_port_start",
+            "net.ipv4.ip_local_reserved_ports",
+            "net.ipv4.tcp_keepalive_time",
+            "net.ipv4.tcp_fin_timeout",
+            "net.ipv4.tcp_keepalive_intvl",
+            "net.ipv4.tcp_keepalive_probes",
+            "net.ipv4.tcp_rmem",
+            "net.ipv4.tcp_wmem");
+
+    private final PodSpec spec;
+    private final PodSecurityContext shared;
+    private final Path profiles;
+
+    /** @param profiles the directory of seccomp profiles of type {@code Localhost} */
+    Security(Pod pod, Path profiles) {
+        this.spec = pod.getSpec();
+        this.shared = Objects.requireNonNullElseGet(spec.getSecurityContext(), PodSecurityContext::new);
+        this.profiles = profiles;
+    }
+
+    /** A {@code LinuxSandboxSecurityContext}. */
+    Message ofSandbox() {
+        if (Boolean.FALSE.equals(spec.getHostUsers())) {
+            throw new NodeException("hostUsers: false is not supported by this node");
+        }
+        boolean privileged = Stream.concat(spec.getInitContainers().stream(), spec.getContainers().stream())
+                .anyMatch(each -> Boolean.TRUE.equals(own(each).getPrivileged()));
+        return new Message()
+                .message(1, namespaces("")) // namespace_options
+                .message(2, selinux(shared.getSeLinuxOptions())) // selinux_options
+                .numbers(5, groups()) // supplemental_groups
+                .flag(6, privileged) // privileged
+                .message(9, new Message()); // seccomp: RuntimeDefault
+    }
+
+    Map<String, String> sysctls() {
+        Map<String, String> all = new TreeMap<>();
+        for (Sysctl each : shared.getSysctls()) {
+            String name = each.getName().replace('/', '.');
+            if (!SAFE_SYSCTLS.contains(name)
+                    || Boolean.TRUE.equals(name.startsWith("net.") ? spec.getHostNetwork() : spec.getHostIPC())) {
+                throw new NodeException("forbidden sysctl: \"" + name + "\" not allowlisted");
+            }
+            all.put(name, each.getValue());
+        }
+        return all;
+    }
+
+    /**
+     * A {@code LinuxContainerSecurityContext}.
+     *
+     * @param target the id of the container whose processes it sees; empty for none
+     * @throws NodeException if it would run as root although it must not
+     */
+    Message of(Container container, Cri.Image image, String target) {
+        SecurityContext own = own(container);
+        Long user = either(own.getRunAsUser(), shared.getRunAsUser());
+        if (Boolean.TRUE.equals(either(own.getRunAsNonRoot(), shared.getRunAsNonRoot()))) {
+            requireNonRoot(user, image);
+        }
+        if (user == null && image.userName().isEmpty()) {
+            user = image.uid().orElse(0L);
+        }
+        Long group = either(own.getRunAsGroup(), shared.getRunAsGroup());
+        boolean asInImage = group == null && own.getRunAsUser() == null && shared.getRunAsUser() == null;
+        Capabilities capabilities = Objects.requireNonNullElseGet(own.getCapabilities(), Capabilities::new);
+        SeccompProfile seccomp = either(own.getSeccompProfile(), shared.getSeccompProfile());
+        AppArmorProfile appArmor = either(own.getAppArmorProfile(), shared.getAppArmorProfile());
+        return new Message()
+                .message(
+                        1,
+                        new Message().texts(1, capabilities.getAdd()).texts(2, capabilities.getDrop())) // capabilities
+                .flag(2, own.getPrivileged()) // privileged
+                .message(3, namespaces(target)) // namespace_options
+                .message(4, selinux(either(own.getSeLinuxOptions(), shared.getSeLinuxOptions()))) // selinux_options
+                .wrapped(5, asInImage ? null : user) // run_as_user
+                .text(6, asInImage || user != null ? null : image.userName()) // run_as_username
+                .flag(7, own.getReadOnlyRootFilesystem()) // readonly_rootfs
+                .numbers(8, groups()) // supplemental_groups
+                .flag(11, Boolean.FALSE.equals(own.getAllowPrivilegeEscalation())) // no_new_privs
+                .wrapped(12, group) // run_as_group
+                .texts(13, MASKED) // masked_paths
+                .texts(14, READ_ONLY) // readonly_paths
+                .message(
+                        15,
+                        seccomp == null
+                                ? profile("Unconfined", null)
+                                : profile(seccomp.getType(), seccompFile(seccomp))) // seccomp
+                .message(
+                        16,
+                        appArmor == null
+                                ? null
+                                : profile(appArmor.getType(), appArmor.getLocalhostProfile())) // apparmor
+                .number(
+                        17,
+                        "Strict".equals(shared.getSupplementalGroupsPolicy()) ? 1 : 0); // supplemental_groups_policy
+    }
+
+    private static void requireNonRoot(@Nullable Long user, Cri.Image image) {
+        if (user != null && user == 0) {
+            throw new NodeException("container's runAsUser breaks non-root policy");
+        }
+        if (user == null && !image.userName().isEmpty()) {
+            throw new NodeException(
+                    "container has runAsNonRoot and image has non-numeric user (%s), cannot verify user is non-root"
+                            .formatted(image.userName()));
+        }
+        if (user == null && image.uid().orElse(0L) == 0) {
+            throw new NodeException("container has runAsNonRoot and image will run as root");
+        }
+    }
+
+    private Message namespaces(String target) {
+        int own = Boolean.TRUE.equals(spec.getShareProcessNamespace()) ? POD : target.isEmpty() ? CONTAINER : TARGET;
+        return new Message()
+                .number(1, Boolean.TRUE.equals(spec.getHostNetwork()) ? NODE : POD) // network
+                .number(2, Boolean.TRUE.equals(spec.getHostPID()) ? NODE : own) // pid
+                .number(3, Boolean.TRUE.equals(spec.getHostIPC()) ? NODE : POD) // ipc
+                .text(4, target); // target_id
+    }
+
+    private List<Long> groups() {
+        return Stream.concat(Stream.ofNullable(shared.getFsGroup()), shared.getSupplementalGroups().stream())
+                .toList();
+    }
+
+    private @Nullable String seccompFile(SeccompProfile profile) {
+        return profile.getLocalhostProfile() == null
+                ? null
+                : profiles.resolve(profile.getLocalhostProfile()).toString();
+    }
+
+    private static Message profile(String type, @Nullable String reference) {
+        return new Message()
+                .number(1, List.of("RuntimeDefault", "Unconfined", "Localhost").indexOf(type))
+                .text(2, reference);
+    }
+
+    private static @Nullable Message selinux(@Nullable SELinuxOptions options) {
+        return options == null
+                ? null
+                : new Message()
+                        .text(1, options.getUser())
+                        .text(2, options.getRole())
+                        .text(3, options.getType())
+                        .text(4, options.getLevel());
+    }
+
+    private static SecurityContext own(Container container) {
+        return Objects.requireNonNullElseGet(container.getSecurityContext(), SecurityContext::new);
+    }
+
+    private static <T> @Nullable T either(@Nullable T own, @Nullable T shared) {
+        return own != null ? own : shared;
+    }
+}
