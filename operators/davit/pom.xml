@@ -44,6 +44,10 @@
     </dependency>
     <dependency>
       <groupId>io.davit</groupId>
+      <artifactId>davit-containers</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.davit</groupId>
       <artifactId>davit-hpa</artifactId>
     </dependency>
     <dependency>

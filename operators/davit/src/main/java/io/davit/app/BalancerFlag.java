@@ -19,8 +19,12 @@ final class BalancerFlag {
                     + " without, and closes node ports (default: " + LoopbackRange.USUAL + ").")
     private String range = LoopbackRange.USUAL;
 
+    boolean isOff() {
+        return range.equals(NONE);
+    }
+
     List<Controller> controllers() {
-        if (range.equals(NONE)) {
+        if (isOff()) {
             return List.of();
         }
         try {

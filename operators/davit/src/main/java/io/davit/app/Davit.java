@@ -36,6 +36,8 @@ public final class Davit implements Runnable {
             BackupCommand.class,
             EtcdCommand.class,
             MemberCommand.class,
+            NodeCommand.class,
+            ImageCommand.class,
             RightsCommand.class,
             SnapshotCommand.class,
             StoreCommand.class,

@@ -7,6 +7,7 @@ import io.davit.app.client.ClientException;
 import io.davit.app.cluster.ClusterException;
 import io.davit.app.snapshot.SnapshotException;
 import io.davit.bench.BenchException;
+import io.davit.containers.linux.NodeException;
 import io.davit.copies.BackupException;
 import io.davit.etcd.member.EtcdException;
 import io.davit.network.ConnectionException;
@@ -53,6 +54,7 @@ final class Problem extends RuntimeException {
                 || thrown instanceof BenchException
                 || thrown instanceof ClientException
                 || thrown instanceof ClusterException
+                || thrown instanceof NodeException
                 || thrown instanceof SnapshotException
                 || thrown instanceof DamagedException
                 || thrown instanceof UnknownPluginException

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -82,6 +83,8 @@ record Reach(String bind, String advertised, List<String> others) {
         try {
             List<InetAddress> usable = NetworkInterface.networkInterfaces()
                     .filter(Reach::isUp)
+                    // A node that runs containers has its pods' gateway address on these.
+                    .sorted(Comparator.comparing(each -> each.getName().matches("lo|veth.*")))
                     .flatMap(NetworkInterface::inetAddresses)
                     .filter(each -> !each.isLoopbackAddress() && !each.isLinkLocalAddress())
                     .toList();

@@ -14,8 +14,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -95,6 +97,9 @@ final class UpCommand implements Callable<Integer> {
     private NodesFlag nodes = new NodesFlag();
 
     @Mixin
+    private RuntimeFlags runtime = new RuntimeFlags();
+
+    @Mixin
     private ScalingFlags scaling = new ScalingFlags();
 
     @Mixin
@@ -148,10 +153,14 @@ final class UpCommand implements Callable<Integer> {
                     spec.commandLine(), "--open-damaged is for stores in a data directory, not on etcd");
         }
         Duration events = TimeFlag.withDays(spec, "--event-ttl", eventTtl, Duration.ZERO);
-        UnaryOperator<DavitServerOptions> settings = access.settings();
+        UnaryOperator<DavitServerOptions> given = access.settings();
+        UnaryOperator<DavitServerOptions> settings =
+                options -> given.apply(runtime.isReal() ? options.withBootstrapTokens() : options);
         AuditOptions audited = audit.read();
-        List<Node> simulated = nodes.read();
-        List<Controller> outside = simulated.isEmpty() ? List.of() : balancer.controllers();
+        List<Controller> real =
+                runtime.controllers(data != null ? data : DATA, access.reach(), port, !balancer.isOff());
+        List<Node> simulated = runtime.isReal() ? List.of() : nodes.read();
+        List<Controller> outside = simulated.isEmpty() ? real : balancer.controllers();
         Optional<ClusterDns> dns = names.open();
         List<Controller> running = new ArrayList<>(ControllerNames.withNodes(chosen(), simulated, scaling.read()));
         running.addAll(outside);
@@ -173,7 +182,9 @@ final class UpCommand implements Callable<Integer> {
                         options.withEventTtl(events).withAudit(audited).withTracing(traced))))),
                 shared));
         CountDownLatch stopped = new CountDownLatch(1);
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(launch, stopped), "stop"));
+        CompletableFuture<Runnable> stopNode = new CompletableFuture<>();
+        Runtime.getRuntime()
+                .addShutdownHook(new Thread(() -> stop(stopNode.getNow(() -> {}), launch, stopped), "stop"));
         PrintWriter out = spec.commandLine().getOut();
         out.println("Davit is ready at " + launch.address());
         out.println(Kubeconfig.export(launch.kubeconfig()));
@@ -185,11 +196,13 @@ final class UpCommand implements Callable<Integer> {
         }
         new FullHeap(this::endWithoutMemory).watch();
         AtomicInteger code = new AtomicInteger(ExitCode.OK);
-        launch.whenLost(cause -> {
+        Consumer<RuntimeException> fail = cause -> {
             complain(Problem.describe(cause));
             code.set(ExitCode.SOFTWARE);
             stopped.countDown();
-        });
+        };
+        launch.whenLost(fail::accept);
+        stopNode.complete(runtime.startNode(launch.kubeconfig(), out, fail));
         stopped.await();
         return code.get();
     }
@@ -221,8 +234,9 @@ final class UpCommand implements Callable<Integer> {
         err.flush();
     }
 
-    private void stop(Launch launch, CountDownLatch stopped) {
+    private void stop(Runnable stopNode, Launch launch, CountDownLatch stopped) {
         try {
+            stopNode.run();
             launch.close();
         } catch (RuntimeException e) {
             complain(Problem.describe(e));

@@ -72,6 +72,14 @@ public final class Api implements AutoCloseable {
         return answer(send(request.build(), BodyHandlers.ofByteArray()));
     }
 
+    /** Creates an object in the collection at the path. */
+    public Answer create(String path, ObjectNode object) {
+        HttpRequest.Builder request = request(path + "?fieldManager=davit", "application/json")
+                .header("Content-Type", "application/json")
+                .POST(HttpRequest.BodyPublishers.ofByteArray(Json.bytes(object)));
+        return answer(send(request.build(), BodyHandlers.ofByteArray()));
+    }
+
     private Answer answer(HttpResponse<byte[]> response) {
         try {
             if (Json.parse(response.body()) instanceof ObjectNode body) {

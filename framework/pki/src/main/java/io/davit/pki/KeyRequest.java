@@ -1,0 +1,62 @@
+package io.davit.pki;
+
+import java.io.IOException;
+import java.security.GeneralSecurityException;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
+import java.security.PrivateKey;
+import java.util.Base64;
+import org.bouncycastle.asn1.x500.X500NameBuilder;
+import org.bouncycastle.asn1.x500.style.BCStyle;
+import org.bouncycastle.operator.OperatorCreationException;
+import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
+import org.bouncycastle.pkcs.jcajce.JcaPKCS10CertificationRequestBuilder;
+
+/** A new private key, and the certificate signing request (PKCS #10) for it. */
+public final class KeyRequest {
+
+    private final PrivateKey key;
+    private final String pem;
+
+    private KeyRequest(PrivateKey key, String pem) {
+        this.key = key;
+        this.pem = pem;
+    }
+
+    /** For a user in one group. The key is RSA, which every client library reads. */
+    public static KeyRequest of(String user, String group) {
+        try {
+            KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
+            generator.initialize(2048);
+            KeyPair pair = generator.generateKeyPair();
+            byte[] request = new JcaPKCS10CertificationRequestBuilder(
+                            new X500NameBuilder()
+                                    .addRDN(BCStyle.O, group)
+                                    .addRDN(BCStyle.CN, user)
+                                    .build(),
+                            pair.getPublic())
+                    .build(new JcaContentSignerBuilder("SHA256withRSA").build(pair.getPrivate()))
+                    .getEncoded();
+            String lines = Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(request);
+            return new KeyRequest(
+                    pair.getPrivate(),
+                    "-----BEGIN CERTIFICATE REQUEST-----\n" + lines + "\n-----END CERTIFICATE REQUEST-----\n");
+        } catch (GeneralSecurityException | OperatorCreationException | IOException e) {
+            throw new PkiException("cannot make a certificate signing request: " + e.getMessage(), e);
+        }
+    }
+
+    /** The request, which holds nothing secret. */
+    public String pem() {
+        return pem;
+    }
+
+    /** The key with the certificate that was issued for it. */
+    public Credential with(byte[] certificatePem) {
+        try {
+            return new Credential(key, Pem.certificates(certificatePem));
+        } catch (GeneralSecurityException e) {
+            throw new PkiException("the issued certificate cannot be read: " + e.getMessage(), e);
+        }
+    }
+}

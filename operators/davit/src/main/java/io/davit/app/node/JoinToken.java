@@ -1,0 +1,116 @@
+package io.davit.app.node;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.davit.app.client.Access;
+import io.davit.app.client.Api;
+import io.davit.containers.linux.NodeException;
+import io.davit.pki.ClientTls;
+import io.davit.pki.PinnedAuthority;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.security.SecureRandom;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLSocket;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * What a machine joins with: a bootstrap token, then the hash of the cluster's authority, by which the machine knows the server before it sends the token.
+ *
+ * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/bootstrap-tokens/">Bootstrap tokens</a>
+ */
+public record JoinToken(String bearer, String authorityHash) {
+
+    private static final Pattern FORM = Pattern.compile("([a-z0-9]{6}\\.[a-z0-9]{16})@(sha256:[0-9a-f]{64})");
+    private static final String LETTERS = "abcdefghijklmnopqrstuvwxyz0123456789";
+
+    /** As {@link #text} wrote it. */
+    public static JoinToken parse(String text) {
+        Matcher parts = FORM.matcher(text.strip());
+        if (!parts.matches()) {
+            throw new NodeException(
+                    "--token must be the whole token that ./davit node token prints: ID.SECRET@sha256:HASH");
+        }
+        return new JoinToken(parts.group(1), parts.group(2));
+    }
+
+    /** Creates one in the cluster, with the rights that it and its nodes need. */
+    public static JoinToken create(Access administrator, Instant expiry) {
+        String id = random(6);
+        String secret = random(16);
+        ObjectNode object =
+                NodeRights.object("v1", "Secret", "bootstrap-token-" + id).put("type", "bootstrap.kubernetes.io/token");
+        ObjectNode data = object.putObject("data");
+        Map.of(
+                        "token-id",
+                        id,
+                        "token-secret",
+                        secret,
+                        "expiration",
+                        expiry.truncatedTo(ChronoUnit.SECONDS).toString(),
+                        "usage-bootstrap-authentication",
+                        "true",
+                        "auth-extra-groups",
+                        NodeRights.JOINING,
+                        "description",
+                        "lets nodes join: davit node join")
+                .forEach((key, value) -> data.put(key, Base64.getEncoder().encodeToString(value.getBytes(UTF_8))));
+        try (Api api = new Api(administrator)) {
+            NodeRights.grantToNodes(api);
+            NodeRights.grantToTokens(api);
+            NodeRights.require(api.create("/api/v1/namespaces/kube-system/secrets", object));
+        }
+        return new JoinToken(
+                id + "." + secret,
+                PinnedAuthority.hash(administrator.authorities().getFirst()));
+    }
+
+    /** Gets the authority's certificate from the server, which must prove that it belongs to it. */
+    public Access access(URI server) {
+        try (SSLSocket socket = (SSLSocket)
+                ClientTls.trustingAuthority(authorityHash).getSocketFactory().createSocket()) {
+            socket.connect(
+                    new InetSocketAddress(server.getHost(), server.getPort() < 0 ? 443 : server.getPort()), 10_000);
+            socket.setSoTimeout(10_000);
+            socket.startHandshake();
+            List<X509Certificate> authority = Stream.of(socket.getSession().getPeerCertificates())
+                    .map(X509Certificate.class::cast)
+                    .filter(each -> PinnedAuthority.hash(each).equals(authorityHash))
+                    .toList();
+            return new Access(server, authority, false, null, bearer, "default");
+        } catch (SSLException e) {
+            throw new NodeException(
+                    server + " is not of the cluster that the token is for, so the token was not sent", e);
+        } catch (IOException e) {
+            throw NodeException.of("cannot reach " + server, e);
+        }
+    }
+
+    public String text() {
+        return bearer + "@" + authorityHash;
+    }
+
+    private static String random(int length) {
+        return new SecureRandom()
+                .ints(length, 0, LETTERS.length())
+                .mapToObj(i -> LETTERS.substring(i, i + 1))
+                .collect(Collectors.joining());
+    }
+
+    /** Never shows the secret. */
+    @Override
+    public String toString() {
+        return "JoinToken[" + authorityHash + "]";
+    }
+}

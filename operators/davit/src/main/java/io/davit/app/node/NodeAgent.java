@@ -1,0 +1,89 @@
+package io.davit.app.node;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.davit.app.client.ClientException;
+import io.davit.containers.ContainerNode;
+import io.davit.containers.linux.NodeException;
+import io.davit.containers.settings.NodeSettings;
+import io.davit.controllers.ControlPlane;
+import io.davit.pki.Kubeconfig;
+import io.davit.pki.Pem;
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.ConfigBuilder;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Runs the agent of this machine, and starts it anew with a renewed certificate. Pods are not affected by that. */
+public final class NodeAgent {
+
+    private static final Logger LOG = LoggerFactory.getLogger(NodeAgent.class);
+    private static final Duration RETRY = Duration.ofSeconds(2);
+    private static final Duration RENEWAL_CHECK = Duration.ofHours(1);
+
+    private final NodeSettings settings;
+    private final NodeIdentity identity;
+    private final Runnable ready;
+
+    /** @param ready is run whenever the node has become ready */
+    public NodeAgent(NodeSettings settings, NodeIdentity identity, Runnable ready) {
+        this.settings = settings;
+        this.identity = identity;
+        this.ready = ready;
+    }
+
+    /** Until the thread is interrupted. It waits for an API server or a runtime that is away. */
+    public void run(Kubeconfig first) throws InterruptedException {
+        Kubeconfig current = first;
+        while (true) {
+            try (ControlPlane _ = start(current)) {
+                current = awaitRenewal(current);
+            }
+        }
+    }
+
+    private Kubeconfig awaitRenewal(Kubeconfig current) throws InterruptedException {
+        while (true) {
+            try {
+                Kubeconfig next = identity.renewed(current, Instant.now());
+                if (!next.equals(current)) {
+                    return next;
+                }
+            } catch (NodeException | ClientException e) {
+                LOG.warn("The node's certificate was not renewed: {}", e.getMessage());
+            }
+            Thread.sleep(RENEWAL_CHECK);
+        }
+    }
+
+    private ControlPlane start(Kubeconfig access) throws InterruptedException {
+        Config config = new ConfigBuilder(Config.empty())
+                .withMasterUrl(access.server().toString())
+                .withCaCertData(base64(Pem.certificates(List.of(access.authority()))))
+                .withClientCertData(base64(access.user().certificatePem()))
+                .withClientKeyData(base64(access.user().keyPem()))
+                .withClientKeyAlgo("RSA")
+                .build();
+        String told = "";
+        while (true) {
+            try {
+                return ControlPlane.start(
+                        config, List.of(new ContainerNode(settings, List.of(access.authority()), ready)));
+            } catch (RuntimeException e) {
+                if (!told.equals(e.toString()) && !Thread.currentThread().isInterrupted()) {
+                    told = e.toString();
+                    LOG.warn("The node's agent cannot start, and keeps trying: {}", e.getMessage());
+                }
+                Thread.sleep(RETRY);
+            }
+        }
+    }
+
+    private static String base64(String pem) {
+        return Base64.getEncoder().encodeToString(pem.getBytes(UTF_8));
+    }
+}

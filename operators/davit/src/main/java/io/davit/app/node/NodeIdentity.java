@@ -1,0 +1,104 @@
+package io.davit.app.node;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.davit.app.client.Access;
+import io.davit.app.client.Api;
+import io.davit.containers.linux.NodeException;
+import io.davit.node.NodeAccounts;
+import io.davit.pki.Credential;
+import io.davit.pki.KeyRequest;
+import io.davit.pki.Kubeconfig;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * A node's client certificate, in the file {@code kubeconfig} of its directory. The key never leaves the machine.
+ *
+ * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/kubelet-tls-bootstrapping/">TLS bootstrapping</a>
+ */
+public final class NodeIdentity {
+
+    private static final String REQUESTS = "/apis/certificates.k8s.io/v1/certificatesigningrequests";
+    private static final Duration PAUSE = Duration.ofMillis(100);
+    private static final int TRIES = 1_200;
+
+    private final Path file;
+    private final String user;
+
+    public NodeIdentity(Path directory, String node) {
+        this.file = directory.resolve("kubeconfig");
+        this.user = NodeAccounts.user(node);
+    }
+
+    /** Empty if the node has not joined under this name, or its certificate has expired. */
+    public Optional<Kubeconfig> saved(Instant now) {
+        if (!Files.exists(file)) {
+            return Optional.empty();
+        }
+        Access access = Access.read(file);
+        return Optional.ofNullable(access.credential())
+                .filter(own -> own.owner().equals(user)
+                        && own.certificate().getNotAfter().toInstant().isAfter(now))
+                .map(own -> new Kubeconfig(access.server(), access.authorities().getFirst(), own));
+    }
+
+    /** Keeps the saved certificate if it is of the same cluster, and else requests one. */
+    public Kubeconfig join(Access bootstrap, Instant now) throws InterruptedException {
+        Optional<Kubeconfig> saved =
+                saved(now).filter(own -> bootstrap.authorities().contains(own.authority()));
+        return saved.isPresent() ? save(bootstrap, saved.get().user()) : request(bootstrap);
+    }
+
+    /** Requests a new certificate once 80% of the present one's life have passed; else returns the present one. */
+    public Kubeconfig renewed(Kubeconfig present, Instant now) throws InterruptedException {
+        Instant from = present.user().certificate().getNotBefore().toInstant();
+        Duration life = Duration.between(
+                from, present.user().certificate().getNotAfter().toInstant());
+        return now.isBefore(from.plus(life.multipliedBy(4).dividedBy(5)))
+                ? present
+                : request(new Access(
+                        present.server(), List.of(present.authority()), false, present.user(), "", "default"));
+    }
+
+    private Kubeconfig request(Access access) throws InterruptedException {
+        KeyRequest key = KeyRequest.of(user, NodeAccounts.GROUP);
+        String name = "node-csr-" + UUID.randomUUID();
+        ObjectNode request = NodeRights.object("certificates.k8s.io/v1", "CertificateSigningRequest", name);
+        request.putObject("spec")
+                .put("signerName", "kubernetes.io/kube-apiserver-client-kubelet")
+                .put("request", Base64.getEncoder().encodeToString(key.pem().getBytes(UTF_8)))
+                .putArray("usages")
+                .add("digital signature")
+                .add("key encipherment")
+                .add("client auth");
+        try (Api api = new Api(access)) {
+            NodeRights.require(api.create(REQUESTS, request));
+            for (int i = 0; i < TRIES; i++) {
+                String issued = NodeRights.require(api.get(REQUESTS + "/" + name))
+                        .path("status")
+                        .path("certificate")
+                        .asString("");
+                if (!issued.isEmpty()) {
+                    return save(access, key.with(Base64.getDecoder().decode(issued)));
+                }
+                Thread.sleep(PAUSE);
+            }
+        }
+        throw new NodeException("no certificate was issued within two minutes: see kubectl describe csr " + name);
+    }
+
+    private Kubeconfig save(Access cluster, Credential own) {
+        Kubeconfig kubeconfig =
+                new Kubeconfig(cluster.server(), cluster.authorities().getFirst(), own);
+        kubeconfig.writeTo(file);
+        return kubeconfig;
+    }
+}

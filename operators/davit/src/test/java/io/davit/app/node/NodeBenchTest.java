@@ -1,0 +1,56 @@
+package io.davit.app.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.davit.app.node.TestMachine.Daemon;
+import io.davit.containers.linux.Host;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Prints what the agent costs. It has no thresholds. */
+@EnabledIfSystemProperty(
+        named = "davit.node-bench",
+        matches = "true",
+        disabledReason = "-Ddavit.node-bench=true runs it")
+class NodeBenchTest {
+
+    private static final int PODS = 100;
+    private static final Duration SETTLING = Duration.ofSeconds(20);
+    private static final Duration IDLE = Duration.ofSeconds(40);
+
+    @Test
+    void measuresPodStartsAndAnIdleAgent(@TempDir Path folder) throws Exception {
+        TestMachine.assumeContainers();
+        try (TestMachine machine = new TestMachine(folder, "one")) {
+            Daemon agent = JoinedNode.start(machine);
+            System.out.println(machine.run(TestMachine.java(
+                                    PodStarts.class.getName(),
+                                    machine.file("containerd.sock").toString())
+                            .toArray(String[]::new))
+                    .ok());
+
+            machine.kubectl("create deployment idle --image=busybox:1 --replicas=" + PODS);
+            TestMachine.eventually(
+                    () -> assertThat(machine.kubectl("get deployment idle -o 'jsonpath={.status.readyReplicas}'"))
+                            .isEqualTo(Integer.toString(PODS)));
+            Thread.sleep(SETTLING);
+            ProcessHandle process = agent.process();
+            Duration before = process.info().totalCpuDuration().orElseThrow();
+            Thread.sleep(IDLE);
+            Duration used = process.info().totalCpuDuration().orElseThrow().minus(before);
+            String resident = Host.text("/proc/" + process.pid() + "/status")
+                    .lines()
+                    .filter(line -> line.startsWith("VmRSS"))
+                    .findFirst()
+                    .orElseThrow();
+            System.out.printf(
+                    "agent with %d idle pods: %.1f%% of a core, %d MiB resident%n",
+                    PODS,
+                    100.0 * used.toMillis() / IDLE.toMillis(),
+                    Long.parseLong(resident.replaceAll("\\D", "")) / 1024);
+        }
+    }
+}

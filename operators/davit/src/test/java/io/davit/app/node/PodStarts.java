@@ -1,0 +1,121 @@
+package io.davit.app.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.davit.containers.cri.Cri;
+import io.davit.containers.cri.Message;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.Watcher;
+import io.fabric8.kubernetes.client.WatcherException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.Predicate;
+
+/** Starts pods in turns through the API and by the same calls straight to the runtime, and prints the medians. It runs in a {@link TestMachine}. */
+public final class PodStarts {
+
+    private static final int WARM_UP = 10;
+    private static final int MEASURED = 30;
+    private static final String IMAGE = "busybox:1";
+
+    private PodStarts() {}
+
+    /** @param arguments the runtime's socket */
+    public static void main(String[] arguments) throws Exception {
+        List<Long> direct = new ArrayList<>();
+        List<Long> through = new ArrayList<>();
+        try (Cri cri = new Cri(Path.of(arguments[0]));
+                KubernetesClient client = new KubernetesClientBuilder().build()) {
+            BlockingQueue<Pod> changes = new LinkedBlockingQueue<>();
+            client.pods().inNamespace("default").watch(new Watcher<>() {
+                @Override
+                public void eventReceived(Watcher.Action action, Pod pod) {
+                    changes.add(action == Watcher.Action.DELETED ? new Pod() : pod);
+                }
+
+                @Override
+                public void onClose(WatcherException cause) {
+                    cause.printStackTrace();
+                }
+            });
+            for (int i = 0; i < WARM_UP + MEASURED; i++) {
+                direct.add(direct(cri, "direct-" + i));
+                through.add(through(client, changes, "through-" + i));
+                TestMachine.eventually(() -> assertThat(cri.sandboxes("")).isEmpty());
+            }
+        }
+        System.out.printf(
+                "pod start, median of %d: %d ms from the request until a watch shows it ready, %d ms for the runtime's calls alone%n",
+                MEASURED, median(through), median(direct));
+        System.exit(0);
+    }
+
+    private static long through(KubernetesClient client, BlockingQueue<Pod> changes, String name)
+            throws InterruptedException {
+        Pod pod = new PodBuilder()
+                .withNewMetadata()
+                .withName(name)
+                .withNamespace("default")
+                .endMetadata()
+                .withNewSpec()
+                .withNodeName("one")
+                .addNewContainer()
+                .withName("c")
+                .withImage(IMAGE)
+                .endContainer()
+                .endSpec()
+                .build();
+        long start = System.nanoTime();
+        client.resource(pod).create();
+        await(
+                changes,
+                each -> each.getStatus() != null
+                        && "Running".equals(each.getStatus().getPhase()));
+        long time = System.nanoTime() - start;
+        client.resource(pod).delete();
+        await(changes, each -> each.getStatus() == null);
+        return time;
+    }
+
+    private static void await(BlockingQueue<Pod> changes, Predicate<Pod> wanted) throws InterruptedException {
+        Pod next = changes.take();
+        while (!wanted.test(next)) {
+            next = changes.take();
+        }
+    }
+
+    private static long direct(Cri cri, String name) {
+        Message sandbox = new Message()
+                .message(1, new Message().text(1, name).text(2, name).text(3, "bench"))
+                .text(3, Path.of("logs").toAbsolutePath().toString())
+                .message(
+                        8,
+                        new Message()
+                                .text(1, System.getenv("TEST_CGROUP"))
+                                .message(2, new Message().message(9, new Message())));
+        long start = System.nanoTime();
+        String id = cri.runSandbox(sandbox, "");
+        cri.address(id);
+        Message container = new Message()
+                .message(1, new Message().text(1, "c"))
+                .message(2, new Message().text(1, cri.image(IMAGE).orElseThrow().id()))
+                .text(11, name + ".log");
+        cri.startContainer(cri.createContainer(id, container, sandbox));
+        long time = System.nanoTime() - start;
+        cri.stopSandbox(id);
+        cri.removeSandbox(id);
+        return time;
+    }
+
+    private static long median(List<Long> nanos) {
+        return Duration.ofNanos(nanos.stream().skip(WARM_UP).sorted().toList().get(MEASURED / 2))
+                .toMillis();
+    }
+}

@@ -1,0 +1,367 @@
+package io.davit.app.node;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.davit.app.Davit;
+import io.davit.containers.linux.Host;
+import io.davit.containers.linux.Programs;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.io.Writer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
+
+/**
+ * A machine with containerd, in network, mount and PID namespaces of its own. It has no route to the outside, and pulls images from a {@link RegistryMock} or
+ * fails at a closed port. Closing it, or the end of the tests' JVM, removes everything that ran in it.
+ */
+final class TestMachine implements AutoCloseable {
+
+    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final String CLOSED_PORT = "http://127.0.0.1:9";
+
+    private final Path directory;
+    private final String name;
+    private final String cgroup = "davit-test-" + UUID.randomUUID();
+    private final Process namespaces;
+    private final long init;
+    private Daemon containerd;
+
+    /** Of a command. */
+    record Result(int code, String output) {
+
+        String ok() {
+            assertThat(code).as(output).isZero();
+            return output.strip();
+        }
+    }
+
+    /** A process that keeps running in the machine. */
+    record Daemon(Process entering, Path log) {
+
+        String said() {
+            return read(log);
+        }
+
+        /** Waits for a line that contains the text. */
+        String awaitLine(String text) {
+            eventually(() -> {
+                boolean alive = entering.isAlive();
+                if (!said().contains(text) && !alive) {
+                    throw new IllegalStateException("it has ended:\n" + said());
+                }
+                assertThat(said()).contains(text);
+            });
+            return said().lines()
+                    .filter(line -> line.contains(text))
+                    .findFirst()
+                    .orElseThrow();
+        }
+
+        /** As the machine that runs the tests sees it. */
+        ProcessHandle process() {
+            eventually(() -> assertThat(
+                            !entering.isAlive() || entering.children().findAny().isPresent())
+                    .isTrue());
+            return entering.children().findFirst().orElse(entering.toHandle());
+        }
+
+        void stop() {
+            process().destroy();
+            entering.onExit().join();
+        }
+
+        void kill() {
+            process().destroyForcibly();
+            entering.onExit().join();
+        }
+    }
+
+    TestMachine(Path parent, String name) throws IOException {
+        this.directory = Files.createDirectories(parent.resolve(name));
+        this.name = name;
+        try (InputStream script = TestMachine.class.getResourceAsStream("machine.sh")) {
+            Files.copy(script, file("machine.sh"));
+        }
+        this.namespaces = new ProcessBuilder(
+                        "unshare",
+                        "--net",
+                        "--mount",
+                        "--uts",
+                        "--pid",
+                        "--fork",
+                        "--mount-proc",
+                        "sh",
+                        file("machine.sh").toString(),
+                        directory.toString(),
+                        name)
+                .redirectErrorStream(true)
+                .start();
+        assertThat(namespaces.inputReader().readLine()).isEqualTo("ready");
+        this.init = namespaces.children().findFirst().orElseThrow().pid();
+        this.containerd = startContainerd();
+        Daemon registry = start(
+                "registry",
+                java("-Xmx32m", RegistryMock.class.getName(), file("images").toString()));
+        registry.awaitLine("listening");
+        eventually(() ->
+                run("ctr", "-a", file("containerd.sock").toString(), "version").ok());
+    }
+
+    /** Skips the test, with the reason, where containers cannot run. */
+    static void assumeContainers() throws IOException, InterruptedException {
+        assumeTrue(Host.isLinux() && Host.isRoot(), "real containers need root on Linux");
+        for (String program :
+                List.of("containerd", "ctr", "runc", "nft", "ip", "kubectl", "curl", "unshare", "nsenter")) {
+            assumeTrue(Programs.find(program).isPresent(), "real containers need " + program);
+        }
+        assumeTrue(Files.exists(Path.of("/usr/lib/cni/ptp")), "real containers need the CNI plugins in /usr/lib/cni");
+        assumeTrue(Files.exists(Path.of("/bin/busybox")), "the test images are made of a static /bin/busybox");
+        assumeTrue(
+                new ProcessBuilder("unshare", "--net", "--mount", "--pid", "--fork", "true")
+                                .start()
+                                .waitFor()
+                        == 0,
+                "namespaces cannot be created here");
+    }
+
+    /** Gives it the address 192.168.77.1, on a cable whose other end is loose. */
+    void plugIn() {
+        sh("ip link add eth0 type veth peer name peer0 && ip link set peer0 up && " + configure("eth0", 1))
+                .ok();
+    }
+
+    /** Takes the other end of that cable, with the address 192.168.77.2. */
+    void plugInto(TestMachine other) {
+        other.finish(
+                        other.builder(List.of(
+                                "nsenter",
+                                "--target",
+                                Long.toString(other.init),
+                                "--net",
+                                "ip",
+                                "link",
+                                "set",
+                                "peer0",
+                                "netns",
+                                Long.toString(init))),
+                        "")
+                .ok();
+        sh(configure("peer0", 2)).ok();
+    }
+
+    private static String configure(String link, int host) {
+        return "ip address add 192.168.77.%d/24 dev %s && ip link set %s up && ip route add default dev %s"
+                .formatted(host, link, link, link);
+    }
+
+    String name() {
+        return name;
+    }
+
+    Path file(String name) {
+        return directory.resolve(name);
+    }
+
+    Daemon containerd() {
+        return containerd;
+    }
+
+    Daemon startContainerd() {
+        containerd = start(
+                "containerd",
+                List.of(
+                        "env",
+                        "HTTP_PROXY=" + CLOSED_PORT,
+                        "HTTPS_PROXY=" + CLOSED_PORT,
+                        "containerd",
+                        "--config",
+                        file("containerd.toml").toString(),
+                        "--root",
+                        file("containerd").toString(),
+                        "--state",
+                        "/run/containerd",
+                        "--address",
+                        file("containerd.sock").toString()));
+        return containerd;
+    }
+
+    /** Starts {@code davit} with the flags that keep a node inside this machine. */
+    Daemon startNode(String... arguments) {
+        List<String> all = new ArrayList<>(List.of(arguments));
+        all.addAll(List.of("--resolv-conf=" + file("resolv.conf"), "--cgroup-root=/" + cgroup));
+        if (all.stream().noneMatch(each -> each.startsWith("--eviction-hard"))) {
+            all.add("--eviction-hard="); // the disk of the tests may be nearly full
+        }
+        return startDavit(all.toArray(String[]::new));
+    }
+
+    Daemon startDavit(String... arguments) {
+        return start("davit", davitCommand(arguments));
+    }
+
+    Result davit(String... arguments) {
+        return finish(builder(inside(davitCommand(arguments))), "");
+    }
+
+    Result run(String... command) {
+        return finish(builder(inside(List.of(command))), "");
+    }
+
+    Result sh(String script) {
+        return run("sh", "-c", script);
+    }
+
+    /** Applies manifests. */
+    void apply(String yaml, String... flags) {
+        List<String> command = new ArrayList<>(List.of("kubectl", "apply", "--validate=false", "-f", "-"));
+        command.addAll(List.of(flags));
+        finish(builder(inside(command)), "---\n" + yaml).ok(); // kubectl takes a leading brace for JSON
+    }
+
+    /** The arguments are read by a shell. */
+    String kubectl(String arguments) {
+        return sh("kubectl " + arguments).ok();
+    }
+
+    Daemon start(String logName, List<String> command) {
+        try {
+            Path log = Files.createTempFile(directory, logName, ".log");
+            return new Daemon(
+                    builder(inside(command)).redirectOutput(log.toFile()).start(), log);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** What a node without pods must not have, one line each. An idle shim does not count: containerd may leave one when it is killed. */
+    String leftovers() {
+        return sh("""
+                ctr -a containerd.sock -n k8s.io containers list -q
+                grep -F "$PWD/.davit" /proc/self/mountinfo
+                ls .davit/node/pods /run/netns 2>/dev/null | grep -v ':$\\|^$'
+                ls .davit/node/cni/davit 2>/dev/null | grep '^10'
+                ip -o link | grep ': veth'
+                ps -e -o comm= | grep -x 'sleep\\|httpd'
+                true""").ok();
+    }
+
+    /** Repeats assertions until they hold. */
+    static void eventually(Runnable assertions) {
+        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        while (true) {
+            try {
+                assertions.run();
+                return;
+            } catch (AssertionError e) {
+                if (System.nanoTime() > deadline) {
+                    throw e;
+                }
+                LockSupport.parkNanos(Duration.ofMillis(300).toNanos());
+            }
+        }
+    }
+
+    static List<String> java(String... arguments) {
+        List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
+                "-XX:-UsePerfData",
+                "--enable-native-access=ALL-UNNAMED",
+                "--sun-misc-unsafe-memory-access=allow",
+                "-cp",
+                System.getProperty("java.class.path")));
+        command.addAll(List.of(arguments));
+        return command;
+    }
+
+    private static List<String> davitCommand(String... arguments) {
+        List<String> command = java("-Xms32m", "-Xmx400m", Davit.class.getName());
+        command.addAll(List.of(arguments));
+        return command;
+    }
+
+    private List<String> inside(List<String> command) {
+        List<String> all = new ArrayList<>(List.of(
+                "nsenter",
+                "--target",
+                Long.toString(init),
+                "--net",
+                "--mount",
+                "--uts",
+                "--pid",
+                "env",
+                "-C",
+                directory.toString()));
+        all.addAll(command);
+        return all;
+    }
+
+    private ProcessBuilder builder(List<String> command) {
+        ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+        Map<String, String> environment = builder.environment();
+        environment.clear();
+        environment.put("PATH", System.getenv("PATH") + ":/usr/sbin:/sbin");
+        environment.put("TEST_CGROUP", "/" + cgroup);
+        environment.put("HOME", directory.toString());
+        environment.put("KUBECONFIG", file(".davit/kubeconfig").toString());
+        environment.put("CONTAINER_RUNTIME_ENDPOINT", "unix://" + file("containerd.sock"));
+        return builder;
+    }
+
+    private Result finish(ProcessBuilder builder, String input) {
+        try {
+            Path output = Files.createTempFile(directory, "output", ".txt");
+            Process process = builder.redirectOutput(output.toFile()).start();
+            try (Writer to = process.outputWriter()) {
+                to.write(input);
+            }
+            int code = process.onExit()
+                    .orTimeout(PATIENCE.toSeconds() + 10, TimeUnit.SECONDS)
+                    .join()
+                    .exitValue();
+            Result result = new Result(code, read(output));
+            Files.delete(output);
+            return result;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static String read(Path file) {
+        try {
+            return new String(Files.readAllBytes(file), UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Cgroups belong to no namespace, so they are removed one by one. */
+    @Override
+    public void close() throws IOException {
+        namespaces.getOutputStream().close();
+        namespaces.onExit().orTimeout(1, TimeUnit.MINUTES).join();
+        Path all = Path.of("/sys/fs/cgroup");
+        try (Stream<Path> hierarchies = Files.walk(all, 1)) {
+            for (Path own : hierarchies
+                    .map(each -> each.resolve(cgroup))
+                    .filter(Files::exists)
+                    .toList()) {
+                Programs.run(
+                        "sh", "-c", "[ ! -d \"$0\" ] || find \"$0\" -depth -type d -exec rmdir {} +", own.toString());
+            }
+        }
+    }
+}
