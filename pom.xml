@@ -67,6 +67,7 @@
     <module>operators/dns</module>
     <module>operators/balancer</module>
     <module>operators/console</module>
+    <module>operators/containers</module>
     <module>operators/controllers</module>
     <module>operators/operator-test</module>
     <module>operators/bench</module>
