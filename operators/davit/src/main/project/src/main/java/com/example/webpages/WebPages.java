@@ -25,13 +25,16 @@ class WebPages {
     @Desired
     Deployment server(WebPage page, ConfigMap html) {
         return new DeploymentBuilder().withNewSpec()
+                // The Deployment finds its pods by their labels, and makes each from the template.
                 .withNewSelector().withMatchLabels(labels(page)).endSelector()
                 .withNewTemplate()
                     .withNewMetadata().withLabels(labels(page)).endMetadata()
                     .withNewSpec()
                         .addNewContainer().withName("nginx").withImage("nginx:1.29")
+                            // Shows the volume "html" as a directory. Each further volume needs a directory of its own.
                             .addNewVolumeMount().withName("html").withMountPath("/usr/share/nginx/html").endVolumeMount()
                         .endContainer()
+                        // The volume has a file for each entry of the ConfigMap.
                         .addNewVolume().withName("html").withNewConfigMap().withName(name(html)).endConfigMap().endVolume()
                     .endSpec()
                 .endTemplate()
@@ -41,6 +44,7 @@ class WebPages {
     @Desired
     Service service(WebPage page) {
         return new ServiceBuilder().withNewSpec()
+                // Requests go to the pods with these labels.
                 .withSelector(labels(page))
                 .addNewPort().withPort(80).endPort()
                 .endSpec().build();
