@@ -37,6 +37,7 @@ record LogFile(Path path) {
             for (Optional<Instant> until = lines.next(); until.isPresent(); until = lines.next()) {
                 reader.readOn();
             }
+            reader.finish();
         }
     }
 
@@ -46,6 +47,7 @@ record LogFile(Path path) {
         try (Reader reader = new Reader((time, text) ->
                 end.append(text).append('\n').delete(0, Math.max(0, end.length() - END_CHARACTERS)))) {
             reader.readOn();
+            reader.finish();
         }
         return end.toString();
     }
@@ -75,6 +77,7 @@ record LogFile(Path path) {
         private final ByteBuffer buffer = ByteBuffer.allocate(64 * 1024);
         private final ByteArrayOutputStream entry = new ByteArrayOutputStream();
         private final ByteArrayOutputStream line = new ByteArrayOutputStream();
+        private String time = "";
         private @Nullable FileChannel file;
         private @Nullable Object identity;
 
@@ -90,6 +93,13 @@ record LogFile(Path path) {
             if (current != null && !current.equals(identity)) {
                 open(path);
                 drain();
+            }
+        }
+
+        /** Tells a last line that has no end, such as the output of {@code printf}. */
+        void finish() throws IOException {
+            if (line.size() > 0) {
+                tell();
             }
         }
 
@@ -135,14 +145,19 @@ record LogFile(Path path) {
             }
             int start = head[0].length() + head[1].length() + head[2].length() + 3;
             line.write(bytes, start, bytes.length - start);
+            time = head[0];
             if (!head[2].startsWith("P") || line.size() > LONGEST_LINE) {
-                String text = line.toString(UTF_8);
-                line.reset();
-                try {
-                    sink.line(Instant.parse(head[0]), text);
-                } catch (DateTimeParseException e) {
-                    // what a crash of the runtime has left of a line
-                }
+                tell();
+            }
+        }
+
+        private void tell() throws IOException {
+            String text = line.toString(UTF_8);
+            line.reset();
+            try {
+                sink.line(Instant.parse(time), text);
+            } catch (DateTimeParseException e) {
+                // what a crash of the runtime has left of a line
             }
         }
 

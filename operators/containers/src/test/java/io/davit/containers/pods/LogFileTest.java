@@ -70,6 +70,15 @@ class LogFileTest {
     }
 
     @Test
+    void tellsALastLineWithoutAnEnd() throws Exception {
+        Path file = folder.resolve("0.log");
+        append(file, TIME + "stdout F first\n" + TIME + "stdout P <h1>Ahoy</h1>\n");
+
+        assertThat(follow(new LogFile(file), () -> {})).containsExactly("first", "<h1>Ahoy</h1>");
+        assertThat(new LogFile(file).end()).endsWith("<h1>Ahoy</h1>\n");
+    }
+
+    @Test
     void followsALogAcrossItsRotationWithoutLosingALine() throws Exception {
         Path file = folder.resolve("0.log");
         LogFile log = new LogFile(file);
