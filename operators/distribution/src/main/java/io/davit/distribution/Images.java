@@ -92,7 +92,8 @@ public final class Images {
 
     private void write(String name, JibContainerBuilder image) throws Exception {
         Path cache = layers.resolve("compressed");
-        var written = image.containerize(destination(name).setApplicationLayersCache(cache).setBaseImageLayersCache(cache));
+        var written = image.containerize(
+                destination(name).setApplicationLayersCache(cache).setBaseImageLayersCache(cache));
         System.out.println(written.getTargetImage() + " " + written.getImageId());
     }
 
