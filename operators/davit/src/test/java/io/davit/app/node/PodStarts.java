@@ -52,7 +52,7 @@ public final class PodStarts {
             }
         }
         System.out.printf(
-                "pod start, median of %d: %d ms from the request until a watch shows it ready, %d ms for the runtime's calls alone%n",
+                "pod start, median of %d: %d ms from the request until a watch shows it running, %d ms for the runtime's calls alone%n",
                 MEASURED, median(through), median(direct));
         System.exit(0);
     }
