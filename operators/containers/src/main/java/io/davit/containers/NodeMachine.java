@@ -41,8 +41,8 @@ public final class NodeMachine {
         } else {
             runtimeProblem(socket).ifPresent(missing::add);
         }
-        if (Programs.find("nft").isEmpty()) {
-            missing.add("nft (install nftables)");
+        if (Programs.find("nft").isEmpty() && Programs.find("iptables-restore").isEmpty()) {
+            missing.add("nft (install nftables) or iptables");
         }
         if (Programs.find("ip").isEmpty()) {
             missing.add("ip (install iproute2)");

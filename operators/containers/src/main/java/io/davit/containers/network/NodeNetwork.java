@@ -3,7 +3,6 @@ package io.davit.containers.network;
 import io.davit.containers.cri.Cri;
 import io.davit.containers.linux.Host;
 import io.davit.containers.linux.NodeException;
-import io.davit.containers.linux.Programs;
 import io.davit.containers.linux.ResolvConf;
 import io.davit.containers.settings.NodeSettings;
 import io.davit.dns.PodDns;
@@ -13,7 +12,6 @@ import io.davit.network.policy.Direction;
 import io.davit.network.service.Backend;
 import io.davit.network.service.NodeRules;
 import io.davit.network.service.PortRules;
-import io.davit.network.service.ServiceRules;
 import io.davit.network.service.Usable;
 import io.davit.network.service.Viewpoint;
 import io.davit.network.state.Addresses;
@@ -38,6 +36,8 @@ import java.net.NetworkInterface;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -64,6 +64,7 @@ public final class NodeNetwork implements AutoCloseable {
     private final Cluster cluster;
     private final NodeSettings settings;
     private final Cri cri;
+    private final PacketFilter filter = PacketFilter.ofMachine();
     private final LiveNetwork live;
     private final Watched<NetworkPolicy> policies;
 
@@ -74,7 +75,6 @@ public final class NodeNetwork implements AutoCloseable {
     private volatile String problem = "the node has no podCIDR yet";
     private @Nullable PodDns dns;
     private @Nullable ApiRelay relay;
-    private @Nullable Ruleset applied;
     private @Nullable Map<String, String> routes;
     private Instant checked = Instant.EPOCH;
 
@@ -94,7 +94,7 @@ public final class NodeNetwork implements AutoCloseable {
 
     /** Removes the rules, routes and files of a node whose pods are gone. */
     public static void remove(Cri cri) throws IOException {
-        Programs.feed("add table %s\ndelete table %s\n".formatted(Ruleset.TABLE, Ruleset.TABLE), "nft", "-f", "-");
+        PacketFilter.removeAll();
         Routes.set(Map.of());
         Routes.removeGateway();
         new CniFile(cri).remove();
@@ -180,9 +180,7 @@ public final class NodeNetwork implements AutoCloseable {
     private void forgetWhatIsLost() {
         checked = cluster.now();
         routes = null;
-        if (!Programs.run("nft", "list", "tables", "ip").lines().toList().contains("table " + Ruleset.TABLE)) {
-            applied = null;
-        }
+        filter.forgetIfLost();
     }
 
     private void route(NetworkState network) {
@@ -204,30 +202,24 @@ public final class NodeNetwork implements AutoCloseable {
 
     private void filter(NetworkState network, Node node) {
         NodeRules rules = new NodeRules(network, Viewpoint.of(node));
-        ServiceRules services = new ServiceRules();
+        List<PortRules> ports = new ArrayList<>();
         Set<String> clusterIps = new TreeSet<>();
         for (Service service : network.services()) {
-            rules.of(Key.of(service)).forEach(port -> services.add(withRelay(port)));
+            rules.of(Key.of(service)).forEach(port -> ports.add(withRelay(port)));
             Addresses.ofCluster(service).stream().filter(NodeNetwork::isV4).forEach(clusterIps::add);
         }
         List<String> ranges = network.nodes().stream()
                 .map(NodeNetwork::podRange)
                 .filter(Objects::nonNull)
                 .map(Cidr::toString)
+                .sorted()
                 .toList();
-        Ruleset wanted = new Ruleset(gateway, ranges, clusterIps, services);
-        if (policies.size() > 0) {
-            isolate(wanted, network);
-        }
-        if (!wanted.isSameAs(applied)) {
-            Ruleset before = applied;
-            applied = null; // after a failure the table is replaced as a whole
-            Programs.feed(wanted.script(before), "nft", "-f", "-");
-            applied = wanted;
-        }
+        filter.apply(
+                new Traffic(gateway, ranges, clusterIps, ports, policies.size() > 0 ? isolated(network) : Map.of()));
     }
 
-    private void isolate(Ruleset rules, NetworkState network) {
+    private Map<Direction, Map<String, List<Allowance>>> isolated(NetworkState network) {
+        Map<Direction, Map<String, List<Allowance>>> all = new EnumMap<>(Direction.class);
         List<Pod> pods = network.pods().stream()
                 .filter(pod -> !Addresses.hasEnded(pod) && !Addresses.sharesNodesNetwork(pod))
                 .map(this::addressed)
@@ -242,8 +234,9 @@ public final class NodeNetwork implements AutoCloseable {
                                     .forEach(address -> isolated.put(address, allowed)));
                 }
             }
-            rules.isolate(direction, isolated);
+            all.put(direction, isolated);
         }
+        return all;
     }
 
     private Pod addressed(Pod pod) {

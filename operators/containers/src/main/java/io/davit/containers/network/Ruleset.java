@@ -25,7 +25,7 @@ final class Ruleset {
     private static final String DESTINATION = "ip daddr . meta l4proto . th dport vmap @";
 
     /** Not kube-proxy's 0x4000 or the portmap plugin's 0x2000, whose rules may be there too. */
-    private static final String MARK = "0x1000";
+    static final String MARK = "0x1000";
 
     /** By {@code map NAME}, {@code set NAME} or {@code chain NAME}. */
     private final Map<String, List<String>> objects = new LinkedHashMap<>();

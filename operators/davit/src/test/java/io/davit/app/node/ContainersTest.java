@@ -27,6 +27,9 @@ class ContainersTest {
     private static final String WAIT = " --timeout=180s";
     private static final int LATE = Order.DEFAULT + 1;
 
+    /** Whether the first node uses iptables too; the second always does. */
+    private static final boolean IPTABLES = Boolean.getBoolean("davit.iptables");
+
     @TempDir
     static Path folder;
 
@@ -39,6 +42,9 @@ class ContainersTest {
         TestMachine.assumeContainers();
         machine = new TestMachine(folder, "one");
         machine.plugIn();
+        if (IPTABLES) {
+            machine.hideNftables();
+        }
         Files.writeString(Files.createDirectory(machine.file("static")).resolve("clock.yaml"), """
                 \uFEFFapiVersion: v1\r
                 kind: Pod\r
@@ -303,6 +309,7 @@ class ContainersTest {
         TestMachine second = new TestMachine(folder, "two");
         ContainersTest.second = second; // its end takes the first machine's cable along
         second.plugInto(machine);
+        second.hideNftables();
         up.awaitLine("Node one is ready");
         List<String> line = List.of(machine.davit("node", "token").ok().split(" "));
         second.startNode(line.subList(2, line.size()).toArray(String[]::new))
@@ -315,6 +322,7 @@ class ContainersTest {
                 .output()
                 .contains("it works");
         eventually(() -> assertThat(fromFar.get()).isTrue());
+        assertThat(second.sh("iptables-save").ok()).contains("DAVIT-SVC-");
 
         machine.apply("""
                     {apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: web},
@@ -354,15 +362,18 @@ class ContainersTest {
     @Test
     @Order(LATE + 3)
     void resetRemovesEverythingOfTheNodeAndNothingElse() {
-        machine.sh("nft add table ip other && ip route add blackhole 10.99.0.0/24")
+        String nft = IPTABLES ? "./nft" : "nft";
+        machine.sh(
+                        nft
+                                + " add table ip other && iptables -A INPUT -p tcp --dport 7 -j DROP && ip route add blackhole 10.99.0.0/24")
                 .ok();
         up.stop();
         assertThat(machine.leftovers()).isNotEmpty();
         assertThat(machine.davit("node", "reset").ok()).startsWith("Removed");
         eventually(() -> assertThat(machine.leftovers()).isEmpty());
-        assertThat(machine.sh("nft list tables; ip route; ip -o address; ls cni")
+        assertThat(machine.sh(nft + " list tables; iptables-save; ip route; ip -o address; ls cni")
                         .ok())
-                .contains("table ip other", "10.99.0.0/24")
-                .doesNotContain("davit", "10.244.");
+                .contains("table ip other", "--dport 7", "10.99.0.0/24")
+                .doesNotContain("davit", "DAVIT", "10.244.");
     }
 }

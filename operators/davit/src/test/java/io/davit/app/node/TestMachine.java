@@ -122,8 +122,8 @@ final class TestMachine implements AutoCloseable {
     /** Skips the test, with the reason, where containers cannot run. */
     static void assumeContainers() throws IOException, InterruptedException {
         assumeTrue(Host.isLinux() && Host.isRoot(), "real containers need root on Linux");
-        for (String program :
-                List.of("containerd", "ctr", "runc", "nft", "ip", "kubectl", "curl", "unshare", "nsenter")) {
+        for (String program : List.of(
+                "containerd", "ctr", "runc", "nft", "iptables", "ip", "kubectl", "curl", "unshare", "nsenter")) {
             assumeTrue(Programs.find(program).isPresent(), "real containers need " + program);
         }
         assumeTrue(Files.exists(Path.of("/usr/lib/cni/ptp")), "real containers need the CNI plugins in /usr/lib/cni");
@@ -134,6 +134,12 @@ final class TestMachine implements AutoCloseable {
                                 .waitFor()
                         == 0,
                 "namespaces cannot be created here");
+    }
+
+    /** Its node then uses iptables, and nft is {@code ./nft}. */
+    void hideNftables() {
+        sh("cp $(command -v nft) nft && mount --bind /dev/null $(command -v nft)")
+                .ok();
     }
 
     /** Gives it the address 192.168.77.1, on a cable whose other end is loose. */

@@ -21,11 +21,11 @@ public enum RuleFormat {
     /** As {@code ipvsadm -Ln} and {@code ipset list} have them. */
     IPVS;
 
-    static final String PODS = "CLUSTER-CIDR";
+    public static final String PODS = "CLUSTER-CIDR";
 
     private static final char[] BASE32 = "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567".toCharArray();
 
-    List<String> lines(PortRules port) {
+    public List<String> lines(PortRules port) {
         return switch (this) {
             case NFTABLES -> Nftables.lines(port);
             case IPTABLES -> Iptables.lines(port);
