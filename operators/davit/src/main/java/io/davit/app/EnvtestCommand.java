@@ -5,12 +5,14 @@ import io.davit.apiserver.files.DataDirectory;
 import io.davit.app.cluster.Programs;
 import io.davit.app.envtest.Binaries;
 import io.davit.app.envtest.EtcdStandIn;
+import io.davit.app.envtest.WarmServer;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -38,11 +40,17 @@ final class EnvtestCommand implements Callable<Integer> {
     @Option(names = "--kubectl", paramLabel = "FILE", description = "The real kubectl (default: the one on the PATH).")
     private @Nullable Path kubectl;
 
+    @Option(
+            names = "--serve",
+            description =
+                    "Then runs the servers of all tests in this JVM until Ctrl-C, so that they start several times faster.")
+    private boolean serve;
+
     @Spec
     private CommandSpec spec;
 
     @Override
-    public Integer call() {
+    public Integer call() throws IOException, InterruptedException {
         Path place = directory.toAbsolutePath().normalize();
         try {
             new Binaries(apiServer(), etcd(), kubectl(), ServerVersion.GIT_VERSION.substring(1)).writeTo(place);
@@ -56,7 +64,38 @@ final class EnvtestCommand implements Callable<Integer> {
         out.println("export KUBEBUILDER_ASSETS=" + quoted);
         out.println("export KUBE_API_TEST_DIR=" + quoted);
         out.flush();
+        if (serve) {
+            serve(place);
+        }
         return ExitCode.OK;
+    }
+
+    private void serve(Path place) throws IOException, InterruptedException {
+        if (Programs.find("bash").isEmpty()) {
+            throw new Problem("--serve needs bash on the PATH");
+        }
+        Logging.verbosity(0);
+        var _ = WarmStart.median(1);
+        WarmServer server = warmServer(place);
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(server), "stop"));
+        PrintWriter err = spec.commandLine().getErr();
+        err.println("Tests now start their servers here. Ctrl-C ends that.");
+        err.flush();
+        server.serve();
+    }
+
+    static WarmServer warmServer(Path place) throws IOException {
+        WarmServer.Program etcd = (flags, _, _) -> EtcdStandIn.start(flags.toArray(String[]::new));
+        return new WarmServer(
+                place, Map.of("kube-apiserver", KubeApiServerCommand::start, "etcd", etcd), Problem::describe);
+    }
+
+    private static void stop(WarmServer server) {
+        try {
+            server.close();
+        } catch (IOException e) {
+            // the scripts remove what is left when nobody answers
+        }
     }
 
     private static List<String> apiServer() {

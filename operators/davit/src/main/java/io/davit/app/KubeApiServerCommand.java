@@ -21,11 +21,13 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.Unmatched;
 
@@ -79,6 +81,28 @@ final class KubeApiServerCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         Logging.verbosity(0);
+        Runnable stop = start();
+        Runtime.getRuntime().addShutdownHook(new Thread(stop, "stop"));
+        new CountDownLatch(1).await();
+        return ExitCode.OK;
+    }
+
+    /** Starts one for another process, whose working directory and stderr these are. */
+    static AutoCloseable start(List<String> flags, Path workingDirectory, PrintWriter err) {
+        KubeApiServerCommand command = new KubeApiServerCommand();
+        try {
+            new CommandLine(command)
+                    .setErr(err)
+                    .registerConverter(Path.class, workingDirectory::resolve)
+                    .parseArgs(flags.toArray(String[]::new));
+        } catch (ParameterException e) {
+            throw new Problem(String.valueOf(e.getMessage()), e);
+        }
+        return command.start()::run;
+    }
+
+    /** Returns what stops it. */
+    private Runnable start() {
         nameIgnoredFlags();
         Store store = MemoryStore.create();
         Keyring keyring = Keyring.inMemory(Launch.hosts(Reach.THIS_MACHINE), Clock.systemUTC());
@@ -93,10 +117,12 @@ final class KubeApiServerCommand implements Callable<Integer> {
         DavitServer server = DavitServer.start(admission
                 .settings()
                 .apply(access.settings().apply(flow.settings().apply(options))));
-        var _ = CompactionSchedule.start(store, CompactionSchedule.DEFAULT_KEEP);
-        Runtime.getRuntime().addShutdownHook(new Thread(server::close, "stop"));
-        new CountDownLatch(1).await();
-        return ExitCode.OK;
+        CompactionSchedule compaction = CompactionSchedule.start(store, CompactionSchedule.DEFAULT_KEEP);
+        return () -> {
+            server.close();
+            compaction.close();
+            store.close();
+        };
     }
 
     private void nameIgnoredFlags() {

@@ -1,10 +1,12 @@
 package io.davit.app;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.davit.app.cluster.Programs;
+import io.davit.app.envtest.WarmServer;
 import io.fabric8.kubeapitest.KubeAPIServer;
 import io.fabric8.kubeapitest.KubeAPIServerConfigBuilder;
 import io.fabric8.kubernetes.api.model.PodBuilder;
@@ -17,6 +19,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -38,10 +41,42 @@ class EnvtestCommandTest {
     }
 
     @Test
-    void fabric8StartsThemUnchanged() {
-        assumeTrue(Programs.find("kubectl").isPresent(), "kubectl is not on the PATH");
+    void fabric8StartsThemUnchangedAlsoAfterAWarmServerWasKilled() throws IOException {
         Path directory = temp.resolve("it's here");
         assertThat(layOut(directory)).isEqualTo(ExitCode.OK);
+        try (WarmServer _ = EnvtestCommand.warmServer(directory)) {
+            Files.copy(directory.resolve(".server"), temp.resolve("left"));
+        }
+        Files.move(temp.resolve("left"), directory.resolve(".server"));
+
+        useWithFabric8(directory);
+    }
+
+    @Test
+    void aWarmServerGivesEachTestAnEmptyApiServerAndNamesMistakes() throws Exception {
+        assertThat(layOut(temp)).isEqualTo(ExitCode.OK);
+        try (WarmServer server = EnvtestCommand.warmServer(temp)) {
+            var _ = Executors.newVirtualThreadPerTaskExecutor().submit(() -> {
+                server.serve();
+                return null;
+            });
+            useWithFabric8(temp);
+            useWithFabric8(temp);
+
+            Process wrong = new ProcessBuilder(temp.resolve("kube-apiserver").toString(), "--cert-dir=none", "--v=4")
+                    .directory(temp.toFile())
+                    .start();
+            assertThat(wrong.getErrorStream())
+                    .asString(UTF_8)
+                    .contains(
+                            "Davit has no --v",
+                            temp.toRealPath().resolve("none/apiserver.crt").toString());
+            assertThat(wrong.waitFor()).isEqualTo(1);
+        }
+    }
+
+    private static void useWithFabric8(Path directory) {
+        assumeTrue(Programs.find("kubectl").isPresent(), "kubectl is not on the PATH");
         KubeAPIServer server = new KubeAPIServer(KubeAPIServerConfigBuilder.anAPIServerConfig()
                 .withTestDir(directory.toString())
                 .withOfflineMode(true)

@@ -24,11 +24,27 @@ public record Binaries(
         List<String> apiServer, List<String> etcd, @Nullable Path kubectl, String version) {
 
     private static final String HEAD = "#!/bin/sh\n# Written by davit envtest.\n";
-    private static final List<String> NAMES = List.of("kube-apiserver", "etcd", "kubectl");
+
+    /** A script that has a {@link WarmServer} run the program of its first argument. Only bash can connect without starting another program. */
+    private static final String CONNECT = """
+            here=${0%%/*} name=$1
+            shift
+            if read -r port secret <"$here/%s" && { exec 3<>"/dev/tcp/127.0.0.1/$port"; } 2>/dev/null; then
+              printf '%%s\\0' "$secret" "$name" "$PWD" "$#" "$@" >&3
+              while IFS= read -r line; do printf '%%s\\n' "$line" >&2; done <&3
+              exit 1
+            fi
+            # That server has been killed.
+            rm -f "$here/%1$s" || exit 1
+            exec "$here/$name" "$@"
+            """.formatted(WarmServer.ADDRESS_FILE);
+
+    private static final List<String> NAMES = List.of("kube-apiserver", "etcd", "kubectl", ".connect");
 
     /**
      * Writes them where Go's envtest looks, and links them where fabric8's does.
      *
+     * @param directory an absolute path
      * @throws FileAlreadyExistsException when the directory has a program of these names that was not written here
      */
     public void writeTo(Path directory) throws IOException {
@@ -37,8 +53,11 @@ public record Binaries(
             requireOurs(directory.resolve(name));
         }
         // envtest runs both with --help at each start, to see which flags they have
-        write(directory.resolve("kube-apiserver"), help("Davit in place of kube-apiserver") + exec(apiServer));
-        write(directory.resolve("etcd"), help("Davit's stand-in for etcd") + exec(etcd));
+        write(
+                directory.resolve("kube-apiserver"),
+                help("Davit in place of kube-apiserver") + warm(directory, "kube-apiserver") + exec(apiServer));
+        write(directory.resolve("etcd"), help("Davit's stand-in for etcd") + warm(directory, "etcd") + exec(etcd));
+        write(directory.resolve(".connect"), CONNECT);
         write(
                 directory.resolve("kubectl"),
                 kubectl == null
@@ -71,6 +90,12 @@ public record Binaries(
 
     private static String help(String text) {
         return "case \"${1:-}\" in -h | --help) echo " + quoted(text) + "; exit 0 ;; esac\n";
+    }
+
+    private static String warm(Path directory, String name) {
+        String file = quoted(directory.resolve(WarmServer.ADDRESS_FILE).toString());
+        return "[ ! -f " + file + " ] || "
+                + exec(List.of("bash", directory.resolve(".connect").toString(), name));
     }
 
     private static String exec(List<String> command) {

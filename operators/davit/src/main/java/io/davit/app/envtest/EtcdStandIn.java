@@ -28,14 +28,27 @@ public final class EtcdStandIn {
 
     /** Takes etcd's flags, and listens on loopback at the port of {@code --listen-client-urls}. */
     public static void main(String... flags) throws IOException {
-        try (ServerSocket server = new ServerSocket(port(flags), 0, InetAddress.getLoopbackAddress())) {
+        var _ = start(flags);
+    }
+
+    /** The same, until the result is closed. */
+    public static AutoCloseable start(String... flags) throws IOException {
+        ServerSocket server = new ServerSocket(port(flags), 0, InetAddress.getLoopbackAddress());
+        Thread.ofPlatform().name("etcd").start(() -> serve(server));
+        return server;
+    }
+
+    private static void serve(ServerSocket server) {
+        try (server) {
             while (true) {
                 answer(server.accept());
             }
+        } catch (IOException closed) {
+            // its test is over
         }
     }
 
-    static int port(String... flags) {
+    private static int port(String... flags) {
         for (int i = 0; i < flags.length; i++) {
             int equals = flags[i].indexOf('=');
             String name = equals < 0 ? flags[i] : flags[i].substring(0, equals);

@@ -1,0 +1,126 @@
+package io.davit.app.envtest;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.BufferedInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.PrintWriter;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.security.MessageDigest;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.Function;
+
+/**
+ * Runs the programs of {@link Binaries} in this JVM, which saves each test the start of one.
+ *
+ * <p>A script finds port and secret in a file that only its user can read. It sends the secret, the program's name, its working directory, the number of
+ * flags and the flags, each ended by a zero byte. The program runs until the connection ends, so also when the script is killed.
+ */
+public final class WarmServer implements AutoCloseable {
+
+    static final String ADDRESS_FILE = ".server";
+
+    private static final int LONGEST_WORD = 1 << 16;
+    private static final int PATIENCE_MILLIS = 10_000;
+
+    /** Stands in for one of the binaries. */
+    public interface Program {
+
+        /** @param err reaches the script's stderr */
+        AutoCloseable start(List<String> flags, Path workingDirectory, PrintWriter err) throws IOException;
+    }
+
+    private final String secret = UUID.randomUUID().toString();
+    private final Map<String, Program> programs;
+    private final Function<Throwable, String> describe;
+    private final ServerSocket listening;
+    private final Path file;
+
+    /** @param describe words for what a program's start throws */
+    public WarmServer(Path directory, Map<String, Program> programs, Function<Throwable, String> describe)
+            throws IOException {
+        this.programs = programs;
+        this.describe = describe;
+        this.listening = new ServerSocket(0, 0, InetAddress.ofLiteral("127.0.0.1"));
+        this.file = directory.resolve(ADDRESS_FILE);
+        Path written = Files.createTempFile(directory, ADDRESS_FILE, ""); // readable by its owner only
+        Files.writeString(written, listening.getLocalPort() + " " + secret + "\n");
+        Files.move(written, file, StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    /** Returns when it is closed. */
+    public void serve() throws IOException {
+        try {
+            while (true) {
+                Socket script = listening.accept();
+                Thread.ofPlatform().name("envtest").daemon().start(() -> run(script));
+            }
+        } catch (IOException e) {
+            if (!listening.isClosed()) {
+                throw e;
+            }
+        }
+    }
+
+    private void run(Socket script) {
+        try (script) {
+            script.setSoTimeout(PATIENCE_MILLIS);
+            InputStream in = new BufferedInputStream(script.getInputStream());
+            if (!MessageDigest.isEqual(word(in).getBytes(UTF_8), secret.getBytes(UTF_8))) {
+                return;
+            }
+            String name = word(in);
+            Path workingDirectory = Path.of(word(in));
+            List<String> flags = new ArrayList<>();
+            for (int left = Integer.parseInt(word(in)); left > 0; left--) {
+                flags.add(word(in));
+            }
+            script.setSoTimeout(0);
+            PrintWriter err = new PrintWriter(script.getOutputStream(), true, UTF_8);
+            try (AutoCloseable _ = program(name).start(flags, workingDirectory, err)) {
+                in.transferTo(OutputStream.nullOutputStream());
+            } catch (Exception e) {
+                err.println(name + ": " + describe.apply(e));
+            }
+        } catch (IOException gone) {
+            // the script has ended before it had said what to run
+        }
+    }
+
+    private Program program(String name) throws IOException {
+        Program program = programs.get(name);
+        if (program == null) {
+            throw new IOException("no such program");
+        }
+        return program;
+    }
+
+    private static String word(InputStream in) throws IOException {
+        ByteArrayOutputStream word = new ByteArrayOutputStream();
+        for (int next = in.read(); next != 0; next = in.read()) {
+            if (next < 0 || word.size() > LONGEST_WORD) {
+                throw new EOFException();
+            }
+            word.write(next);
+        }
+        return word.toString(UTF_8);
+    }
+
+    @Override
+    public void close() throws IOException {
+        listening.close();
+        Files.deleteIfExists(file);
+    }
+}
