@@ -244,6 +244,7 @@
                 <projectType>application</projectType>
                 <outputFormat>json</outputFormat>
                 <includeProvidedScope>false</includeProvidedScope>
+                <skipNotDeployed>false</skipNotDeployed>
               </configuration>
             </execution>
           </executions>
