@@ -1,5 +1,7 @@
 package io.davit.docs;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.properties.CanBeAnnotated.Predicates.annotatedWith;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
@@ -33,6 +35,14 @@ class HouseTest {
     static final ArchRule packagesHaveNoCycles = classes()
             .should(beInNoCycleOfPackages())
             .because("two packages that need each other are one package with two names");
+
+    @ArchTest
+    static final ArchRule deprecatedClassesAreUnused = noClasses()
+            .that()
+            .areNotAnnotatedWith(Deprecated.class)
+            .should()
+            .dependOnClassesThat(resideInAPackage("io.davit..").and(annotatedWith(Deprecated.class)))
+            .because("they are there for programs that were compiled against an earlier release");
 
     @ArchTest
     static final ArchRule reactorStaysAtTheEdge = noClasses()

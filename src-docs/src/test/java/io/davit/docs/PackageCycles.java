@@ -18,7 +18,11 @@ final class PackageCycles {
 
     private final Map<String, Set<String>> needs = new TreeMap<>();
 
+    /** A deprecated class only keeps a released name alive; {@code HouseTest} checks that Davit uses none. */
     void add(JavaClass item) {
+        if (item.isAnnotatedWith(Deprecated.class)) {
+            return;
+        }
         String from = item.getPackageName();
         for (Dependency dependency : item.getDirectDependenciesFromSelf()) {
             JavaClass target = dependency.getTargetClass().getBaseComponentType();

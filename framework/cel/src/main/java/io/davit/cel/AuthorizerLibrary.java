@@ -14,7 +14,7 @@ import java.util.List;
  *
  * @see <a href="https://kubernetes.io/docs/reference/using-api/cel/#kubernetes-authorizer-library">Kubernetes authorizer library</a>
  */
-final class AuthorizerLibrary {
+public final class AuthorizerLibrary {
 
     private static final CelType AUTHORIZER = StructTypeReference.create("kubernetes.authorization.Authorizer");
     private static final CelType PATH_CHECK = StructTypeReference.create("kubernetes.authorization.PathCheck");
@@ -61,12 +61,12 @@ final class AuthorizerLibrary {
     private AuthorizerLibrary() {}
 
     /** The value of {@code authorizer}. */
-    static Opaque value(Authorizer authorizer) {
+    public static Opaque value(Authorizer authorizer) {
         return new Asker(authorizer);
     }
 
     /** The value of {@code authorizer.requestResource}. */
-    static Opaque value(ResourceCheck check) {
+    public static Opaque value(ResourceCheck check) {
         return new Resource(
                 check.authorizer(),
                 new Authorizer.Resource(

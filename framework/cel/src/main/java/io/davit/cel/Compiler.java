@@ -3,7 +3,7 @@ package io.davit.cel;
 import dev.cel.common.CelAbstractSyntaxTree;
 import io.davit.cel.check.Checked;
 import io.davit.cel.check.Checker;
-import io.davit.cel.estimate.Estimator;
+import io.davit.cel.estimate.CostEstimator;
 import io.davit.cel.estimate.Range;
 import io.davit.cel.evaluate.Plan;
 import io.davit.cel.value.Failure;
@@ -49,7 +49,7 @@ public final class Compiler {
     }
 
     private static CostEstimate estimate(CelAbstractSyntaxTree ast, Declarations declarations) {
-        Range cost = Estimator.estimate(ast, declarations.variables());
+        Range cost = CostEstimator.estimate(ast, declarations.variables());
         return new CostEstimate(cost.min(), cost.max());
     }
 

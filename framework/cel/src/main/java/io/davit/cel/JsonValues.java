@@ -10,7 +10,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** JSON read as values, one level at a time. */
-final class JsonValues {
+public final class JsonValues {
 
     private JsonValues() {}
 
@@ -18,8 +18,8 @@ final class JsonValues {
     public static Object plain(@Nullable JsonNode node) {
         return switch (node) {
             case null -> Null.NULL;
-            case ObjectNode object -> new JsonMap(object, Type.DYN);
-            case ArrayNode array -> new JsonList(array, Type.DYN);
+            case ObjectNode object -> new TypedMap(object, Type.DYN);
+            case ArrayNode array -> new TypedList(array, Type.DYN);
             default -> {
                 if (node.isString()) {
                     yield node.stringValue();
@@ -60,11 +60,11 @@ final class JsonValues {
             case BOOL -> node.isBoolean() ? (Object) node.booleanValue() : unfit("bool", node);
             case OBJECT, MAP ->
                 node instanceof ObjectNode object
-                        ? new JsonMap(object, type)
+                        ? new TypedMap(object, type)
                         : new Failure("invalid data, expected a map for the provided schema with type=object");
             case LIST ->
                 node instanceof ArrayNode array
-                        ? new JsonList(array, type)
+                        ? new TypedList(array, type)
                         : new Failure("invalid data, expected an array for the provided schema with type=array");
             case TIMESTAMP -> node.isString() ? Times.dateTime(node.stringValue()) : unfit("string", node);
             case DATE -> node.isString() ? Times.date(node.stringValue()) : unfit("string", node);

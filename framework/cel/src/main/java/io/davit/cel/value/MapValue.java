@@ -15,6 +15,16 @@ public abstract class MapValue {
     /** The value of a key, a failure, or null where there is none. */
     public abstract @Nullable Object find(Object key);
 
+    /**
+     * The value of a field.
+     *
+     * @deprecated use {@link #find}, which unescapes the name itself
+     */
+    @Deprecated
+    public @Nullable Object field(String name, @Nullable String unescaped) {
+        return find(name);
+    }
+
     /** Whether the key is {@code in} the map, for maps that answer for others too. */
     public boolean has(Object key) {
         return true;

@@ -21,12 +21,12 @@ public class PlainList extends ListValue {
     }
 
     @Override
-    public final int size() {
+    public int size() {
         return elements.size();
     }
 
     @Override
-    public final Object get(int index) {
+    public Object get(int index) {
         return elements.get(index);
     }
 }

@@ -1,7 +1,7 @@
 package io.davit.cel;
 
 import io.davit.cel.value.Equality;
-import io.davit.cel.value.JsonBacked;
+import io.davit.cel.value.JsonList;
 import io.davit.cel.value.ListValue;
 import io.davit.cel.value.MapValue;
 import io.davit.cel.value.Null;
@@ -15,19 +15,13 @@ import java.util.Set;
 import tools.jackson.databind.node.ArrayNode;
 
 /** A JSON array. Where its schema says so it is compared and joined as a set, or as a map of its elements' keys. */
-final class JsonList extends ListValue implements JsonBacked {
+final class TypedList extends JsonList {
 
-    private final ArrayNode node;
     private final Type type;
 
-    JsonList(ArrayNode node, Type type) {
-        this.node = node;
+    TypedList(ArrayNode node, Type type) {
+        super(node);
         this.type = type;
-    }
-
-    @Override
-    public ArrayNode node() {
-        return node;
     }
 
     @Override
@@ -36,14 +30,9 @@ final class JsonList extends ListValue implements JsonBacked {
     }
 
     @Override
-    public int size() {
-        return node.size();
-    }
-
-    @Override
     public Object get(int index) {
         Type element = type.element();
-        return element == null ? JsonValues.plain(node.get(index)) : JsonValues.of(node.get(index), element);
+        return element == null ? JsonValues.plain(node().get(index)) : JsonValues.of(node().get(index), element);
     }
 
     @Override

@@ -2,7 +2,7 @@ package io.davit.cel;
 
 import io.davit.cel.value.Equality;
 import io.davit.cel.value.Failure;
-import io.davit.cel.value.JsonBacked;
+import io.davit.cel.value.JsonMap;
 import io.davit.cel.value.MapValue;
 import io.davit.model.json.Json;
 import java.util.ArrayList;
@@ -13,19 +13,13 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** A JSON object as a map or, with a schema that names its fields, as an object whose names are escaped and whose nulls are absent. */
-final class JsonMap extends MapValue implements JsonBacked {
+final class TypedMap extends JsonMap {
 
-    private final ObjectNode node;
     private final Type type;
 
-    JsonMap(ObjectNode node, Type type) {
-        this.node = node;
+    TypedMap(ObjectNode node, Type type) {
+        super(node);
         this.type = type;
-    }
-
-    @Override
-    public ObjectNode node() {
-        return node;
     }
 
     @Override
@@ -38,25 +32,20 @@ final class JsonMap extends MapValue implements JsonBacked {
     }
 
     @Override
-    public int size() {
-        return node.size();
-    }
-
-    @Override
     public @Nullable Object find(Object key) {
         if (!(key instanceof String name)) {
             return typed() ? Failure.NO_SUCH_OVERLOAD : null;
         }
         if (type.kind() == Type.Kind.DYN) {
-            JsonNode value = node.get(name);
+            JsonNode value = node().get(name);
             return value == null ? null : JsonValues.plain(value);
         }
         if (!named()) {
-            JsonNode value = node.get(name);
+            JsonNode value = node().get(name);
             return value == null || type.element() == null ? null : JsonValues.of(value, type.element());
         }
         String unescaped = Escaping.unescape(name);
-        JsonNode value = unescaped == null ? null : node.get(unescaped);
+        JsonNode value = unescaped == null ? null : node().get(unescaped);
         if (unescaped == null || value == null || value.isNull()) {
             return null;
         }
@@ -66,8 +55,8 @@ final class JsonMap extends MapValue implements JsonBacked {
 
     @Override
     public Iterable<Object> keys() {
-        List<Object> keys = new ArrayList<>(node.size());
-        for (String name : node.propertyNames()) {
+        List<Object> keys = new ArrayList<>(node().size());
+        for (String name : node().propertyNames()) {
             if (!named()) {
                 keys.add(name);
             } else if (type.member(name) != null) {
@@ -88,13 +77,13 @@ final class JsonMap extends MapValue implements JsonBacked {
         if (size() != other.size()) {
             return false;
         }
-        for (Map.Entry<String, JsonNode> entry : node.properties()) {
+        for (Map.Entry<String, JsonNode> entry : node().properties()) {
             String name = entry.getKey();
             if (named() ? type.member(name) == null : type.element() == null) {
-                if (!(other instanceof JsonMap map)) {
+                if (!(other instanceof TypedMap map)) {
                     return Failure.NO_SUCH_OVERLOAD;
                 }
-                JsonNode theirs = map.node.get(name);
+                JsonNode theirs = map.node().get(name);
                 if (theirs != null && !Json.same(entry.getValue(), theirs)) {
                     return false;
                 }

@@ -1,0 +1,23 @@
+package io.davit.cel.value;
+
+import tools.jackson.databind.node.ArrayNode;
+
+/** A JSON array as a value. Its type says how its elements are read. */
+public abstract class JsonList extends ListValue implements JsonBacked {
+
+    private final ArrayNode node;
+
+    protected JsonList(ArrayNode node) {
+        this.node = node;
+    }
+
+    @Override
+    public final ArrayNode node() {
+        return node;
+    }
+
+    @Override
+    public final int size() {
+        return node.size();
+    }
+}
