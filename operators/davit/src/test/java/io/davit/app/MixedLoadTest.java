@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -80,7 +81,11 @@ class MixedLoadTest {
                 }
                 checkNothingIsLost(client);
                 load(client, round);
-                assertThat(resident(server)).isLessThan(MOST_RESIDENT_MB);
+                long resident = resident(server);
+                System.out.printf(
+                        "Round %d: %d MB resident; so far the longest wait is %d ms, the machine's longest stall %d ms%n",
+                        i + 1, resident, longestWait.get() / 1_000_000, longestStall.get() / 1_000_000);
+                assertThat(resident).isLessThan(MOST_RESIDENT_MB);
                 if (last) {
                     checkNothingIsLost(client);
                 } else {
@@ -279,7 +284,11 @@ class MixedLoadTest {
         void timed(String method, String path, String body, String accept) throws IOException, InterruptedException {
             long before = System.nanoTime();
             send(method, path, body, accept);
-            longestWait.accumulateAndGet(System.nanoTime() - before, Math::max);
+            long waited = System.nanoTime() - before;
+            longestWait.accumulateAndGet(waited, Math::max);
+            if (waited > LONGEST_WAIT.toNanos() / 2) {
+                System.out.printf("%s %s %s took %d ms%n", Instant.now(), method, path, waited / 1_000_000);
+            }
         }
 
         void large() throws IOException, InterruptedException {
