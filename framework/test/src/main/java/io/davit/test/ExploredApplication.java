@@ -1,6 +1,7 @@
 package io.davit.test;
 
 import io.davit.operator.runtime.Operators;
+import io.davit.operator.runtime.api.KubernetesJson;
 import io.davit.operator.runtime.schedule.OperatorClock;
 import io.davit.test.ending.FirstState;
 import io.davit.test.fault.ApiServer;
@@ -17,7 +18,12 @@ import org.springframework.test.context.MergedContextConfiguration;
  * @param server where they all work
  */
 record ExploredApplication(
-        Class<?> test, ConfigurableApplicationContext own, ProvidedBeans outside, FirstState first, ApiServer server)
+        Class<?> test,
+        ConfigurableApplicationContext own,
+        ProvidedBeans outside,
+        FirstState first,
+        ApiServer server,
+        NextProcesses processes)
         implements AutoCloseable {
 
     /** How long a wait lasts before the run looks whether to move the clock. */
@@ -43,12 +49,13 @@ record ExploredApplication(
                 own,
                 outside,
                 new FirstState(outside.byName().values()),
-                ApiServer.of(own.getBean(TestRun.class).objects().client(), own.getBean(Config.class)));
+                ApiServer.of(own.getBean(TestRun.class).objects().client(), own.getBean(Config.class)),
+                new NextProcesses(own.getBean(MergedContextConfiguration.class)));
     }
 
-    /** How its contexts are made. */
-    MergedContextConfiguration context() {
-        return own.getBean(MergedContextConfiguration.class);
+    /** For all processes: each would find out anew how to read each class. */
+    KubernetesJson json() {
+        return own.getBean(KubernetesJson.class);
     }
 
     Config config() {
@@ -95,6 +102,7 @@ record ExploredApplication(
 
     @Override
     public void close() {
+        processes.close();
         server.close();
         first.restore();
         own.getBean(OperatorAccount.class).stayNoMore();

@@ -115,6 +115,9 @@ final class FaultExploration {
     }
 
     private void compare(FaultRun run, ExpectedEnding wanted) {
+        if (wanted.differences(run.earlyEnding()).isEmpty() && run.plan().isDone()) {
+            return;
+        }
         List<String> differences = wanted.differences(run.ending());
         if (!differences.isEmpty() && !healsInTime(run, wanted)) {
             throw new AssertionError("When %s, the test ends differently:%s\nThe operators wrote:%s%s"

@@ -48,7 +48,8 @@ final class FaultRun implements RunningOperators, AutoCloseable {
         this.namespace = TestNamespace.nameFor(application.test());
         this.run = application.run(this);
         this.deadline = System.nanoTime() + 2 * application.timeout().toNanos();
-        this.surroundings = new Surroundings(namespace, application.config(), application.outside());
+        this.surroundings =
+                new Surroundings(namespace, application.config(), application.json(), application.outside());
         application.first().restore();
         this.before = outside();
         application.rights().requests().alsoIn(namespace);
@@ -56,7 +57,7 @@ final class FaultRun implements RunningOperators, AutoCloseable {
         try {
             TestNamespace.create(namespace, run.objects().client());
             start();
-            new Waits(run).untilQuiet();
+            new Waits(run).untilQuiet(1);
         } catch (RuntimeException | AssertionError e) {
             close();
             throw e;
@@ -70,11 +71,17 @@ final class FaultRun implements RunningOperators, AutoCloseable {
     /** What is there once the operators have nothing more to do. */
     Ending ending() {
         new Waits(run).untilQuiet();
-        List<Item> items = Stream.concat(
-                        plan.objects().stream().flatMap(write -> place(write).stream()), run.applied().all().stream())
-                .distinct()
-                .flatMap(place -> item(place).stream())
-                .toList();
+        return now();
+    }
+
+    /** The same after one look at the operators: on a busy machine it may be too early for the end. */
+    Ending earlyEnding() {
+        new Waits(run).untilQuiet(1);
+        return now();
+    }
+
+    private Ending now() {
+        List<Item> items = places().flatMap(place -> item(place).stream()).toList();
         return Ending.of(items, namespace).with(outside().without(before));
     }
 
@@ -165,7 +172,7 @@ final class FaultRun implements RunningOperators, AutoCloseable {
         ApiProxy proxy = new ApiProxy(application.server(), namespace, plan, this::died);
         OperatorProcess started;
         try {
-            started = OperatorProcess.start(application.context(), surroundings, proxy);
+            started = OperatorProcess.start(application.processes().take(), surroundings, proxy);
         } catch (RuntimeException e) {
             boolean died = proxy.isDead();
             proxy.close();
@@ -191,7 +198,7 @@ final class FaultRun implements RunningOperators, AutoCloseable {
             dead.add(alive);
         }
         alive = null;
-        Thread.ofPlatform().name("next process").start(() -> {
+        Thread.ofPlatform().name("restart").start(() -> {
             try {
                 start();
             } catch (RuntimeException e) {

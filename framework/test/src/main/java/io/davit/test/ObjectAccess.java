@@ -5,10 +5,13 @@ import io.fabric8.kubernetes.api.model.GenericKubernetesResourceList;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.KubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.NonNamespaceOperation;
 import io.fabric8.kubernetes.client.dsl.Resource;
+import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,8 +20,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param client that knows no classes of custom resources: it would read objects as these, and lose what they have no field for
  * @param serialization that knows them
+ * @param kinds those that discovery has told of so far
  */
-record ObjectAccess(KubernetesClient client, KubernetesSerialization serialization) {
+record ObjectAccess(
+        KubernetesClient client, KubernetesSerialization serialization, Map<String, ResourceDefinitionContext> kinds) {
+
+    ObjectAccess(KubernetesClient client, KubernetesSerialization serialization) {
+        this(client, serialization, new ConcurrentHashMap<>());
+    }
 
     Resource<GenericKubernetesResource> at(Place place) {
         return all(place.apiVersion(), place.kind(), place.namespace()).withName(place.name());
@@ -26,15 +35,21 @@ record ObjectAccess(KubernetesClient client, KubernetesSerialization serializati
 
     NonNamespaceOperation<GenericKubernetesResource, GenericKubernetesResourceList, Resource<GenericKubernetesResource>>
             all(String apiVersion, String kind, @Nullable String namespace) {
-        try {
-            var everywhere = client.genericKubernetesResources(apiVersion, kind);
-            return namespace == null ? everywhere : everywhere.inNamespace(namespace);
-        } catch (KubernetesClientException e) {
-            throw new IllegalArgumentException(
-                    "the cluster has no kind %s in %s; is its CustomResourceDefinition there?"
-                            .formatted(kind, apiVersion),
-                    e);
-        }
+        var everywhere = client.genericKubernetesResources(
+                kinds.computeIfAbsent(apiVersion + "/" + kind, any -> discover(apiVersion, kind)));
+        return namespace == null ? everywhere : everywhere.inNamespace(namespace);
+    }
+
+    private ResourceDefinitionContext discover(String apiVersion, String kind) {
+        return Stream.ofNullable(client.getApiResources(apiVersion))
+                .flatMap(served -> served.getResources().stream())
+                .filter(resource ->
+                        resource.getKind().equals(kind) && !resource.getName().contains("/"))
+                .findFirst()
+                .map(resource -> ResourceDefinitionContext.fromApiResource(apiVersion, resource))
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "the cluster has no kind %s in %s; is its CustomResourceDefinition there?"
+                                .formatted(kind, apiVersion)));
     }
 
     GenericKubernetesResource tree(HasMetadata object) {

@@ -8,7 +8,7 @@ import io.fabric8.kubernetes.client.http.Interceptor;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
+import java.util.concurrent.ConcurrentHashMap;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
@@ -26,26 +26,25 @@ import org.springframework.test.context.MergedContextConfiguration;
  */
 record OperatorTestCustomizer(Class<?> home, List<Class<?>> operators) implements ContextCustomizer {
 
+    private static final String NAMESPACES = "davit.operator.namespaces";
+
     @Override
     public void customizeContext(ConfigurableApplicationContext context, MergedContextConfiguration configuration) {
         SharedCluster cluster = SharedCluster.get();
-        OperatorProcess.@Nullable Surroundings process = OperatorProcess.Surroundings.current();
-        String namespace = process == null ? TestNamespace.nameFor(home) : process.namespace();
-        context.getEnvironment()
-                .getPropertySources()
-                .addFirst(new MapPropertySource(
-                        "davit-test",
-                        Map.of(
-                                "davit.operator.namespaces",
-                                namespace,
-                                "davit.operator.leader-election.enabled",
-                                false,
-                                "davit.webhook.enabled",
-                                process == null && cluster.callsWebhooks(),
-                                "davit.webhook.name",
-                                namespace,
-                                "davit.webhook.start-timeout",
-                                cluster.timeout())));
+        NextProcess process = NextProcess.current();
+        String namespace = TestNamespace.nameFor(home);
+        Map<String, Object> properties = new ConcurrentHashMap<>(Map.of(
+                NAMESPACES,
+                namespace,
+                "davit.operator.leader-election.enabled",
+                false,
+                "davit.webhook.enabled",
+                process == null && cluster.callsWebhooks(),
+                "davit.webhook.name",
+                namespace,
+                "davit.webhook.start-timeout",
+                cluster.timeout()));
+        context.getEnvironment().getPropertySources().addFirst(new MapPropertySource("davit-test", properties));
         context.getEnvironment()
                 .getPropertySources()
                 .addLast(new MapPropertySource(
@@ -57,14 +56,16 @@ record OperatorTestCustomizer(Class<?> home, List<Class<?>> operators) implement
                 Config.class,
                 () -> process == null
                         ? context.getBean(OperatorAccount.class).connect(cluster.config())
-                        : process.config());
+                        : process.surroundings().orElseThrow().config());
         clusterConfig.setPrimary(true);
         beans.registerBeanDefinition("davitTestConfig", clusterConfig);
         RootBeanDefinition clock = new RootBeanDefinition(OperatorClock.class, cluster::clock);
         clock.setPrimary(true);
         beans.registerBeanDefinition("davitTestClock", clock);
         if (process != null) {
-            process.register(beans);
+            context.addBeanFactoryPostProcessor(process);
+            context.addBeanFactoryPostProcessor(
+                    any -> process.surroundings().ifPresent(found -> properties.put(NAMESPACES, found.namespace())));
             return;
         }
         beans.registerBeanDefinition(

@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Puts refused requests into words: one sentence for all that was refused on a resource. */
@@ -41,7 +42,7 @@ final class Refusals {
     }
 
     /** @param watched the namespace that the operators watch */
-    static List<String> describe(AccountRequests requests, Remedy remedy, String watched) {
+    static List<String> describe(AccountRequests requests, Supplier<Remedy> remedy, String watched) {
         Map<About, List<String>> verbs = new LinkedHashMap<>();
         for (Action.OnResource each : requests.takeRefused()) {
             String resource =
@@ -54,8 +55,8 @@ final class Refusals {
             }
         }
         List<String> sentences = new ArrayList<>();
-        verbs.forEach((about, its) -> sentences.add(remedy.of(
-                new Refused(its, about.group(), about.resource(), about.name(), about.elsewhere(), about.by()))));
+        verbs.forEach((about, its) -> sentences.add(remedy.get()
+                .of(new Refused(its, about.group(), about.resource(), about.name(), about.elsewhere(), about.by()))));
         return sentences;
     }
 }

@@ -1,10 +1,12 @@
 package io.davit.test;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.davit.operator.runtime.api.KubernetesJson;
+import io.davit.operator.runtime.connection.Connections;
 import io.davit.operator.runtime.schedule.OperatorClock;
 import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.time.Clock;
 import java.time.Duration;
@@ -46,8 +48,10 @@ abstract sealed class SharedCluster implements AutoCloseable permits EmbeddedClu
     synchronized KubernetesClient client() {
         KubernetesClient present = client;
         if (present == null) {
-            present = new KubernetesClientBuilder()
-                    .withConfig(config())
+            // Each wait is a watch, and as a WebSocket that would take a connection and a handshake.
+            Config config =
+                    new ConfigBuilder(config()).withOnlyHttpWatches(true).build();
+            present = Connections.to(config, new KubernetesJson())
                     .withKubernetesSerialization(new KubernetesSerialization(new ObjectMapper(), true))
                     .build();
             client = present;

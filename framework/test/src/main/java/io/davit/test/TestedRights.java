@@ -141,7 +141,7 @@ final class TestedRights {
 
     /** What the operators were refused since the last call, with what would allow it; a sentence each. */
     List<String> refusals() {
-        return Refusals.describe(requests, Remedy.in(classes), namespace);
+        return Refusals.describe(requests, () -> Remedy.in(classes), namespace);
     }
 
     /** What no request has needed of the rights that were granted, one by one. */

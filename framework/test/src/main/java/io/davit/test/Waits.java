@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 /** Waits for what a test expects, and tells what was there instead. */
 final class Waits {
 
+    private static final int FIRST_PAUSE = 3;
     private static final int PAUSE = 10;
     private static final int LOOKS = 5;
     private static final int GLANCE = 100;
@@ -78,9 +79,14 @@ final class Waits {
 
     /** There is nothing to watch here: whether somebody still works is only to be asked. */
     void untilQuiet() {
+        untilQuiet(LOOKS);
+    }
+
+    /** @param looks how many times in a row nobody may be found working */
+    void untilQuiet(int looks) {
         long began = System.nanoTime();
         int times = 1;
-        for (int quiet = 0; quiet < LOOKS; quiet = run.operators().isQuiet() ? quiet + 1 : 0) {
+        for (int quiet = 0; quiet < looks; quiet = run.operators().isQuiet() ? quiet + 1 : 0) {
             Refusals.refuse(run.operators());
             if (System.nanoTime() - began > times * run.timeout().toNanos()) {
                 if (!run.operators().help()) {
@@ -90,7 +96,7 @@ final class Waits {
                 times++;
             }
             try {
-                Thread.sleep(PAUSE);
+                Thread.sleep(quiet == 0 ? FIRST_PAUSE : PAUSE);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 throw new AssertionError("interrupted while waiting for the operators", e);

@@ -49,7 +49,11 @@ public final class ApiProxy implements AutoCloseable {
             "upgrade",
             ":status");
 
+    /** How long the operator has to be still before a watch tells what it has held back. */
     private static final Duration PAUSE = Duration.ofMillis(40);
+
+    /** How long it has to be still to count as idle. */
+    private static final Duration MOMENT = Duration.ofMillis(15);
 
     static {
         // Otherwise the events of a watch wait for the acknowledgement of the one before.
@@ -103,15 +107,15 @@ public final class ApiProxy implements AutoCloseable {
 
     /** Whether the operator has nothing to ask, and nothing is held back that it has to be told. */
     public boolean isIdle() {
-        return !holdsBack && isStill();
+        return !holdsBack && isStill(MOMENT);
     }
 
     /**
-     * Whether the operator has neither asked nor been told anything for a moment. That is longer where answers take long, since what a watch
+     * Whether the operator has neither asked nor been told anything for this time. That is longer where answers take long, since what a watch
      * has to tell is then late, too.
      */
-    private boolean isStill() {
-        return underway.get() == 0 && System.nanoTime() - last > Math.max(PAUSE.toNanos(), 3 * slowness);
+    private boolean isStill(Duration time) {
+        return underway.get() == 0 && System.nanoTime() - last > Math.max(time.toNanos(), 3 * slowness);
     }
 
     /** Whether the operator has been told of this version of an object, if it watches all of the kind. */
@@ -220,8 +224,8 @@ public final class ApiProxy implements AutoCloseable {
             threads.execute(() -> {
                 try {
                     do {
-                        Thread.sleep(PAUSE);
-                    } while (!isStill());
+                        Thread.sleep(PAUSE.dividedBy(8));
+                    } while (!isStill(PAUSE));
                 } catch (InterruptedException e) {
                     Thread.currentThread().interrupt();
                 }

@@ -36,7 +36,7 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
 
     private static final Duration BRIEF = Duration.ofSeconds(5);
     private static final Duration PATIENCE = Duration.ofMillis(500);
-    private static final int SHORTEST_PAUSE = 50;
+    private static final int SHORTEST_PAUSE = 10;
     private static final int LONGEST_PAUSE = 30_000;
 
     private final ApiClient api;
@@ -166,7 +166,7 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
     /** Pauses grow, and differ from watch to watch so that they don't all come at once. */
     private static void pause(int failures) throws InterruptedException {
         if (failures > 0) {
-            int most = Math.min(LONGEST_PAUSE, SHORTEST_PAUSE << Math.min(failures, 10));
+            int most = Math.min(LONGEST_PAUSE, SHORTEST_PAUSE << (2 * Math.min(failures - 1, 6)));
             Thread.sleep(ThreadLocalRandom.current().nextInt(most / 2, most));
         }
     }

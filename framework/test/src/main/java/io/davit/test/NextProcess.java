@@ -1,0 +1,116 @@
+package io.davit.test;
+
+import io.davit.test.OperatorProcess.Surroundings;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.support.BeanDefinitionRegistry;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.test.context.MergedContextConfiguration;
+import org.springframework.test.context.SmartContextLoader;
+
+/**
+ * An application context that is prepared before it is needed. Most of a start goes into finding the beans; that is done in the background, and no
+ * bean is made until {@link #start}.
+ */
+final class NextProcess implements BeanFactoryPostProcessor {
+
+    /** One thing after the other, so that each run is like the one before; without long pauses, and without many words. */
+    private static final List<String> PROPERTIES = List.of(
+            "davit.operator.max-concurrent-reconciles=1",
+            "davit.operator.shutdown-timeout=10ms",
+            "davit.operator.retry.initial-interval=5ms",
+            "davit.operator.retry.max-interval=20ms",
+            "spring.main.banner-mode=off",
+            "spring.main.log-startup-info=false");
+
+    private static final ScopedValue<NextProcess> STARTING = ScopedValue.newInstance();
+
+    /** Empty if the process is not needed after all. */
+    private final CompletableFuture<Optional<Surroundings>> surroundings = new CompletableFuture<>();
+
+    private final CompletableFuture<ConfigurableApplicationContext> context = new CompletableFuture<>();
+    private final Class<?> test;
+
+    private NextProcess(Class<?> test) {
+        this.test = test;
+    }
+
+    static NextProcess prepare(MergedContextConfiguration application) {
+        NextProcess next = new NextProcess(application.getTestClass());
+        Thread.ofPlatform().name("next process").daemon().start(() -> next.load(application));
+        return next;
+    }
+
+    /** The one whose context starts in this thread; null for the context of a test class. */
+    static @Nullable NextProcess current() {
+        return STARTING.isBound() ? STARTING.get() : null;
+    }
+
+    /** Makes the beans, and returns when the context has started. */
+    ConfigurableApplicationContext start(Surroundings found) {
+        surroundings.complete(Optional.of(found));
+        try {
+            return context.join();
+        } catch (CompletionException e) {
+            throw ApplicationStart.failure(
+                    test, new IllegalStateException(Objects.requireNonNullElse(e.getCause(), e)));
+        }
+    }
+
+    /** Ends it without having made a bean. */
+    void discard() {
+        surroundings.complete(Optional.empty());
+        context.thenAccept(ConfigurableApplicationContext::close)
+                .exceptionally(failure -> null)
+                .join();
+    }
+
+    /** Waits for {@link #start}; empty after {@link #discard}. */
+    Optional<Surroundings> surroundings() {
+        return surroundings.join();
+    }
+
+    /** Called when all beans are known, and none is made. */
+    @Override
+    public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {
+        BeanDefinitionRegistry definitions = (BeanDefinitionRegistry) beans;
+        surroundings()
+                .ifPresentOrElse(
+                        found -> found.register(definitions),
+                        // An empty context ends in silence; a start that is cut off would log a warning.
+                        () -> Stream.of(beans.getBeanDefinitionNames()).forEach(definitions::removeBeanDefinition));
+    }
+
+    private void load(MergedContextConfiguration application) {
+        try {
+            context.complete((ConfigurableApplicationContext) ScopedValue.where(STARTING, this)
+                    .call(() -> ((SmartContextLoader) application.getContextLoader())
+                            .loadContext(withProperties(application))));
+        } catch (Throwable e) {
+            context.completeExceptionally(e);
+        }
+    }
+
+    private static MergedContextConfiguration withProperties(MergedContextConfiguration application) {
+        return new MergedContextConfiguration(
+                application.getTestClass(),
+                application.getLocations(),
+                application.getClasses(),
+                application.getContextInitializerClasses(),
+                application.getActiveProfiles(),
+                application.getPropertySourceDescriptors(),
+                Stream.concat(Stream.of(application.getPropertySourceProperties()), PROPERTIES.stream())
+                        .toArray(String[]::new),
+                application.getContextCustomizers(),
+                application.getContextLoader(),
+                null,
+                application.getParent());
+    }
+}
