@@ -18,12 +18,14 @@ import io.davit.storage.etcd.EtcdStore;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -97,8 +99,13 @@ final class BenchCommand implements Callable<Integer> {
             description = "Connections that watch (default: " + WATCHERS + ", short: " + WATCHERS_SHORT + ").")
     private @Nullable Integer watchers;
 
-    @Option(names = "--server-only", description = "Measures the API server alone: the first table.")
-    private boolean serverOnly;
+    @Option(
+            names = "--only",
+            paramLabel = "PARTS",
+            split = ",",
+            description =
+                    "Measures only these: server, security, store, operators, webhooks, scheduler, autoscalers, workloads, controllers.")
+    private @Nullable List<Part> only;
 
     @Option(
             names = "--etcd-servers",
@@ -113,33 +120,62 @@ final class BenchCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
+    /** What has a table of its own. */
+    private enum Part {
+        SERVER,
+        SECURITY,
+        STORE,
+        OPERATORS,
+        WEBHOOKS,
+        SCHEDULER,
+        AUTOSCALERS,
+        WORKLOADS,
+        CONTROLLERS;
+
+        /** These take minutes even at a small scale. */
+        static final Set<Part> LONG = Set.of(SECURITY, AUTOSCALERS, CONTROLLERS);
+    }
+
     @Override
     public Integer call() throws Exception {
         Logging.verbosity(0);
-        PrintStream progress = System.err;
-        String table = measureServer(progress);
         PrintWriter out = spec.commandLine().getOut();
-        out.print(table);
-        out.println();
-        out.flush();
-        if (serverOnly) {
-            return ExitCode.OK;
+        for (Part part : Part.values()) {
+            if (only == null ? !(brief && Part.LONG.contains(part)) : only.contains(part)) {
+                System.err.println(part.name().toLowerCase(Locale.ROOT));
+                out.println(measure(part, System.err));
+                out.flush();
+            }
         }
-        if (!brief) {
-            // it starts five more servers
-            progress.println("security");
-            out.println("what security costs");
-            out.println(SecurityBench.run(options(), progress));
-            out.flush();
-        }
-        progress.println("the store alone");
-        out.println("durable creates of the store alone");
-        StoreBench.print(storeAlone(), out);
-        out.println();
-        out.flush();
-        measureOperators(progress, out);
-        out.flush();
         return ExitCode.OK;
+    }
+
+    private String measure(Part part, PrintStream progress) throws Exception {
+        Duration turn = brief ? TURN : LONG_TURN;
+        Scale scale = brief ? Scale.BRIEF : Scale.FULL;
+        return switch (part) {
+            case SERVER -> measureServer(progress);
+            case SECURITY -> "what security costs\n" + SecurityBench.run(options(), progress);
+            case STORE -> "durable creates of the store alone\n" + storeAlone();
+            case OPERATORS -> measureOperators(progress);
+            case WEBHOOKS -> "webhooks\n" + WebhookBench.run(turn, progress);
+            case SCHEDULER -> "scheduler\n" + SchedulingBench.run(turn, progress);
+            case AUTOSCALERS ->
+                String.format(Locale.ROOT, "%,d autoscalers, with an API server that only answers%n", AUTOSCALERS)
+                        + AutoscalingBench.run(AUTOSCALERS, progress);
+            case WORKLOADS ->
+                String.format(Locale.ROOT, "workloads on %,d simulated nodes%n", scale.nodes())
+                        + againstServer(
+                                scale.nodes(),
+                                (kubeconfig, server) -> WorkloadsBench.run(kubeconfig, server, scale, progress),
+                                progress);
+            case CONTROLLERS ->
+                "controllers\n"
+                        + againstServer(
+                                1,
+                                (kubeconfig, server) -> ControllersBench.run(kubeconfig, DEPENDENTS, CONTENT, progress),
+                                progress);
+        };
     }
 
     private String measureServer(PrintStream progress) {
@@ -157,44 +193,14 @@ final class BenchCommand implements Callable<Integer> {
         }
     }
 
-    private void measureOperators(PrintStream progress, PrintWriter out) throws Exception {
-        progress.println("operators");
-        out.printf(Locale.ROOT, "an API layer in a warm JVM answers after %.2f s%n%n", WarmStart.median(STARTS));
-        out.println("operators");
-        out.println(againstServer(
-                1,
-                (kubeconfig, server) -> OperatorBench.run(kubeconfig, brief ? RESOURCES_SHORT : RESOURCES, progress),
-                progress));
-        out.flush();
-        progress.println("webhooks");
-        out.println("webhooks");
-        out.println(WebhookBench.run(brief ? TURN : LONG_TURN, progress));
-        out.flush();
-        progress.println("scheduler");
-        out.println("scheduler");
-        out.println(SchedulingBench.run(brief ? TURN : LONG_TURN, progress));
-        out.flush();
-        if (!brief) {
-            progress.println("autoscalers");
-            out.printf(Locale.ROOT, "%,d autoscalers, with an API server that only answers%n", AUTOSCALERS);
-            out.println(AutoscalingBench.run(AUTOSCALERS, progress));
-            out.flush();
-        }
-        Scale scale = brief ? Scale.BRIEF : Scale.FULL;
-        progress.println("workloads");
-        out.printf(Locale.ROOT, "workloads on %,d simulated nodes%n", scale.nodes());
-        out.println(againstServer(
-                scale.nodes(),
-                (kubeconfig, server) -> WorkloadsBench.run(kubeconfig, server, scale, progress),
-                progress));
-        out.flush();
-        if (brief) {
-            return; // deleting thousands of objects takes minutes where processors are slow
-        }
-        progress.println("controllers");
-        out.println("controllers");
-        out.print(againstServer(
-                1, (kubeconfig, server) -> ControllersBench.run(kubeconfig, DEPENDENTS, CONTENT, progress), progress));
+    private String measureOperators(PrintStream progress) throws Exception {
+        int resources = brief ? RESOURCES_SHORT : RESOURCES;
+        return String.format(
+                        Locale.ROOT,
+                        "an API layer in a warm JVM answers after %.2f s%n%noperators%n",
+                        WarmStart.median(STARTS))
+                + againstServer(
+                        1, (kubeconfig, server) -> OperatorBench.run(kubeconfig, resources, progress), progress);
     }
 
     /** Measures against one API server, as its administrator. */
@@ -219,10 +225,13 @@ final class BenchCommand implements Callable<Integer> {
         }
     }
 
-    private List<StoreBench.Result> storeAlone() {
+    private String storeAlone() {
         Path directory = Path.of(System.getProperty("java.io.tmpdir"));
         try {
-            return StoreBench.run(directory, TURN, brief ? TURNS_SHORT : TURNS, 1, 16);
+            StringWriter table = new StringWriter();
+            StoreBench.print(
+                    StoreBench.run(directory, TURN, brief ? TURNS_SHORT : TURNS, 1, 16), new PrintWriter(table));
+            return table.toString();
         } catch (IOException e) {
             throw new Problem("cannot measure the store in " + directory + ": " + e.getMessage());
         }
