@@ -2,6 +2,7 @@ package io.davit.app;
 
 import java.io.PrintWriter;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -49,6 +50,9 @@ public final class Davit implements Runnable {
             BenchCommand.class,
             TrainCommand.class);
 
+    /** The commands that start a server at once. */
+    private static final Set<String> SERVERS = Set.of("up", "kube-apiserver", "train");
+
     private static final int LEAST_THREADS = 4;
 
     @Spec
@@ -56,6 +60,12 @@ public final class Davit implements Runnable {
 
     public static void main(String... arguments) {
         shareProcessors();
+        // Otherwise picocli searches all jars for Groovy.
+        System.setProperty("picocli.disable.closures", "true");
+        if (arguments.length > 0 && SERVERS.contains(arguments[0])) {
+            Preload.begin();
+        }
+        IdleCollections.begin();
         System.exit(run(arguments));
     }
 

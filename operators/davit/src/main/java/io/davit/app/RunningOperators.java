@@ -7,6 +7,10 @@ import io.davit.copies.location.Home;
 import io.davit.crds.Manifests;
 import io.davit.etcd.EtcdOperators;
 import io.davit.etcd.copy.OwnStore;
+import io.davit.kinds.codec.YamlBody;
+import io.davit.model.GroupVersion;
+import io.davit.model.GroupVersionKind;
+import io.davit.model.meta.Meta;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.runtime.api.KubernetesJson;
 import io.davit.operator.runtime.cluster.Accounts;
@@ -17,7 +21,12 @@ import io.davit.operator.runtime.connection.Connections;
 import io.davit.operator.runtime.metrics.Telemetry;
 import io.davit.operator.runtime.schedule.OperatorClock;
 import io.davit.pki.Pem;
+import io.davit.registry.Registry;
 import io.davit.registry.request.Caller;
+import io.davit.registry.request.Target;
+import io.davit.registry.resource.ServedVersion;
+import io.davit.registry.write.AppliedBody;
+import io.davit.registry.write.WriteOptions;
 import io.davit.storage.Page;
 import io.davit.storage.Store;
 import io.davit.storage.Subscription;
@@ -35,10 +44,13 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The operators of backups and of etcd snapshots beside a server in the same process, which they meet over HTTP. The server has their kinds from the start; they
@@ -79,20 +91,17 @@ final class RunningOperators implements AutoCloseable {
     }
 
     private Runnable startNow(DavitServer server, Store store) throws InterruptedException {
+        Stream.of(
+                        Manifests.ofBackups(),
+                        Manifests.ofEtcdSnapshots(),
+                        Manifests.ofAccess(BackupOperators.class),
+                        Manifests.ofAccess(EtcdOperators.class))
+                .forEach(manifests -> apply(server.registry(), manifests));
+        awaitObject(store);
         KubernetesJson json = new KubernetesJson();
         KubernetesClient client = Connections.to(config(server), json).build();
         OperatorCluster cluster = null;
         try {
-            client.resourceList(String.join(
-                            "---\n",
-                            Manifests.ofBackups(),
-                            Manifests.ofEtcdSnapshots(),
-                            Manifests.ofAccess(BackupOperators.class),
-                            Manifests.ofAccess(EtcdOperators.class)))
-                    .forceConflicts()
-                    .fieldManager(NAME)
-                    .serverSideApply();
-            awaitObject(store);
             cluster = cluster(
                     client,
                     json,
@@ -107,6 +116,31 @@ final class RunningOperators implements AutoCloseable {
                 cluster.close();
             }
         }
+    }
+
+    /** Without a client, which would cost each start a second of processor time and keep its threads. */
+    private static void apply(Registry registry, String manifests) {
+        try {
+            for (YamlBody each : YamlBody.readAll(manifests.getBytes(StandardCharsets.UTF_8))) {
+                if (each.root() instanceof ObjectNode object) {
+                    registry.writer()
+                            .apply(
+                                    target(registry, object),
+                                    new AppliedBody(object, List.of()),
+                                    true,
+                                    WriteOptions.system(NAME));
+                }
+            }
+        } catch (YamlBody.Unreadable e) {
+            throw new IllegalStateException("a bundled manifest cannot be read: " + e.message(), e);
+        }
+    }
+
+    private static Target target(Registry registry, ObjectNode object) {
+        GroupVersionKind kind = GroupVersion.parse(object.path("apiVersion").asString())
+                .kind(object.path("kind").asString());
+        ServedVersion served = Objects.requireNonNull(registry.catalog().find(kind), () -> kind + " is not served");
+        return Target.of(served, Meta.of(object).namespace(), Meta.of(object).name());
     }
 
     private static void awaitObject(Store store) throws InterruptedException {

@@ -1,14 +1,8 @@
 package io.davit.app;
 
-import io.davit.apiserver.DavitServerOptions;
-import io.davit.apiserver.security.StaticToken;
-import io.davit.node.Nodes;
 import io.davit.pki.ClientTls;
 import io.davit.pki.HostNames;
 import io.davit.pki.Keyring;
-import io.davit.registry.request.Caller;
-import io.davit.scheduler.autoscaler.ScaleDownTimes;
-import io.davit.storage.compaction.CompactionSchedule;
 import io.davit.storage.embedded.NativeLibrary;
 import java.io.IOException;
 import java.net.URI;
@@ -20,13 +14,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.Clock;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Parameters;
@@ -39,7 +33,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "train", hidden = true, mixinStandardHelpOptions = true)
 final class TrainCommand implements Callable<Integer> {
 
-    private static final String TOKEN = "train";
+    private static final String TOKEN = UUID.randomUUID().toString();
     private static final String NAMESPACE = "/api/v1/namespaces/train";
     private static final String TABLE = "application/json;as=Table;v=v1;g=meta.k8s.io,application/json";
     private static final int ROUNDS = 200;
@@ -59,19 +53,8 @@ final class TrainCommand implements Callable<Integer> {
         }
         Path directory = Files.createTempDirectory("davit-train");
         Path data = directory.resolve("data");
-        Launch.Plan plan = new Launch.Plan(
-                data,
-                false,
-                0,
-                null,
-                CompactionSchedule.DEFAULT_KEEP,
-                ControllerNames.withNodes(ControllerNames.known(), Nodes.alike(1), ScaleDownTimes.USUAL),
-                new BackupFlags().home(data),
-                false,
-                Reach.THIS_MACHINE,
-                options -> new ConsoleFlag().addTo(withAdministrator(options)),
-                null);
-        try (Launch launch = Launch.of(plan);
+        Path tokens = Files.writeString(directory.resolve("tokens"), TOKEN + ",train,1,system:masters\n");
+        try (Launch launch = up("--data", data.toString(), "--port", "0", "--token-auth-file", tokens.toString());
                 HttpClient client = client(data.resolve("pki"))) {
             serve(client, launch.address());
         } finally {
@@ -82,6 +65,13 @@ final class TrainCommand implements Callable<Integer> {
             }
         }
         return ExitCode.OK;
+    }
+
+    /** By the command line, so that the cache has all that a start needs. */
+    private static Launch up(String... flags) {
+        UpCommand up = new UpCommand();
+        var _ = new CommandLine(up).parseArgs(flags);
+        return up.start().launch();
     }
 
     private static void serve(HttpClient client, URI server) throws IOException, InterruptedException {
@@ -142,11 +132,5 @@ final class TrainCommand implements Callable<Integer> {
                 .version(HttpClient.Version.HTTP_1_1)
                 .sslContext(ClientTls.trusting(List.of(authority), null))
                 .build();
-    }
-
-    private static DavitServerOptions withAdministrator(DavitServerOptions options) {
-        List<StaticToken> tokens = new ArrayList<>(options.tokens());
-        tokens.add(new StaticToken(TOKEN, new Caller("train", "", List.of("system:masters"), Map.of())));
-        return options.withTokens(tokens);
     }
 }

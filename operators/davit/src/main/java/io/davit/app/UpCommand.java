@@ -148,6 +148,14 @@ final class UpCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
+        return serve(start());
+    }
+
+    /** @param directory null where nothing is kept on disk */
+    record Started(Launch launch, @Nullable Path directory, Optional<ClusterDns> dns) {}
+
+    /** Starts what the flags say; the caller closes it. */
+    Started start() {
         if (port < 0 || port > 65535) {
             throw new ParameterException(spec.commandLine(), "--port must be between 0 and 65535, not " + port);
         }
@@ -188,6 +196,12 @@ final class UpCommand implements Callable<Integer> {
                 options -> console.addTo(plugins.apply(encrypted(settings.apply(limits.apply(
                         options.withEventTtl(events).withAudit(audited).withTracing(traced)))))),
                 shared));
+        return new Started(launch, directory, dns);
+    }
+
+    private int serve(Started started) throws InterruptedException {
+        Launch launch = started.launch();
+        Path directory = started.directory();
         CountDownLatch stopped = new CountDownLatch(1);
         CompletableFuture<Runnable> stopNode = new CompletableFuture<>();
         Runtime.getRuntime()
@@ -196,8 +210,9 @@ final class UpCommand implements Callable<Integer> {
         out.println("Davit is ready at " + launch.address());
         out.println(Kubeconfig.export(launch.kubeconfig()));
         console.serve(launch.server(), launch.address(), schedulers).ifPresent(out::println);
-        dns.ifPresent(
-                each -> out.println("DNS is at 127.0.0.1:" + each.address().getPort()));
+        started.dns()
+                .ifPresent(each ->
+                        out.println("DNS is at 127.0.0.1:" + each.address().getPort()));
         out.flush();
         if (directory != null) {
             sharing.tellHowToJoin(out, directory, launch.kubeconfig());

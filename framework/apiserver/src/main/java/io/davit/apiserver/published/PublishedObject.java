@@ -5,6 +5,7 @@ import io.davit.model.error.ApiException;
 import io.davit.model.error.Reason;
 import io.davit.model.json.Json;
 import io.davit.registry.Registry;
+import io.davit.registry.cache.CachedObject;
 import io.davit.registry.request.Target;
 import io.davit.registry.resource.Body;
 import io.davit.registry.resource.Decoded;
@@ -33,9 +34,16 @@ public final class PublishedObject {
 
     /** Makes the object, or changes what is there; nothing is written when nothing changes. */
     public void write(UnaryOperator<ObjectNode> content) {
-        if (target.served().stored().cache().get(target.key()) != null || !create(content)) {
+        CachedObject present = target.served().stored().cache().get(target.key());
+        if (present == null ? !create(content) : !isCurrent(present, content)) {
             change(content);
         }
+    }
+
+    /** A write that changes nothing still passes admission, and a start would wait for all policies to compile. */
+    private boolean isCurrent(CachedObject present, UnaryOperator<ObjectNode> content) {
+        ObjectNode tree = present.tree();
+        return !target.served().stored().store().isShared() && Json.same(content.apply(tree.deepCopy()), tree);
     }
 
     /** False when another server on the same store was quicker. */
