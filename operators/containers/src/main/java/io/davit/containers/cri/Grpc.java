@@ -58,15 +58,18 @@ public final class Grpc implements AutoCloseable {
         }
     }
 
-    Fields call(String method, Message request, Duration timeout) {
-        MethodDescriptor<byte[], byte[]> descriptor = MethodDescriptor.newBuilder(Raw.BYTES, Raw.BYTES)
+    static MethodDescriptor<byte[], byte[]> unary(String method) {
+        return MethodDescriptor.newBuilder(Raw.BYTES, Raw.BYTES)
                 .setType(MethodDescriptor.MethodType.UNARY)
                 .setFullMethodName(method)
                 .build();
+    }
+
+    Fields call(String method, Message request, Duration timeout) {
         try {
             CallOptions options = CallOptions.DEFAULT.withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS);
             return Fields.of(ByteString.copyFrom(
-                    ClientCalls.blockingUnaryCall(channel, descriptor, options, request.toBytes())));
+                    ClientCalls.blockingUnaryCall(channel, unary(method), options, request.toBytes())));
         } catch (StatusRuntimeException e) {
             CriException failure = new CriException(e);
             if (failure.isUnavailable()) {

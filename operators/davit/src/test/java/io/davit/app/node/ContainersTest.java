@@ -9,8 +9,11 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -52,7 +55,8 @@ class ContainersTest {
                 spec: {hostNetwork: true, containers: [{name: c, image: "busybox:1"}]}\r
                 """);
         up = startServer();
-        assertThat(machine.davit("image", "load", "images/docker.tar").ok())
+        machine.sh("gzip --keep images/docker.tar").ok();
+        assertThat(machine.davit("image", "load", "images/docker.tar.gz").ok())
                 .contains("Loaded image: docker.io/library/busybox:1");
         up.awaitLine("Node one is ready at 192.168.77.1");
         eventually(() -> machine.kubectl("get serviceaccount/default configmap/kube-root-ca.crt storageclass/local"));
@@ -221,6 +225,59 @@ class ContainersTest {
                 .contains(
                         "Unhealthy: Liveness probe failed",
                         "Killing: Container c failed liveness probe, will be restarted");
+    }
+
+    @Test
+    void aHostPortAnswersOnTheNode() {
+        eventually(() ->
+                assertThat(machine.sh("curl -s 192.168.77.1:8181").output()).contains("it works"));
+    }
+
+    @Test
+    void aJobThatFailsBacksOff() {
+        machine.kubectl("wait --for=condition=Failed job/retried" + WAIT);
+        List<Instant> created = Stream.of(field("pods -l job-name=retried", "{.items[*].metadata.creationTimestamp}")
+                        .split(" "))
+                .map(Instant::parse)
+                .sorted()
+                .toList();
+        assertThat(created).hasSize(2);
+        assertThat(Duration.between(created.getFirst(), created.getLast()))
+                .isGreaterThanOrEqualTo(Duration.ofSeconds(10));
+    }
+
+    @Test
+    void theSampleManifestsRun() {
+        Path samples =
+                Path.of("../../framework/test/src/test/resources/manifests").toAbsolutePath();
+        machine.kubectl("create namespace samples");
+        eventually(() -> machine.kubectl("-n samples get serviceaccount/default"));
+        Stream.of(
+                        "configmap",
+                        "pod",
+                        "deployment",
+                        "service",
+                        "ingress",
+                        "statefulset",
+                        "security-context",
+                        "resource-limits")
+                .forEach(name -> machine.kubectl(
+                        "-n samples apply --validate=false -f " + samples.resolve(name + "-example.yaml")));
+        machine.kubectl("-n samples rollout status deployment/nginx-deployment" + WAIT);
+        machine.kubectl(
+                "-n samples wait --for=condition=Ready pod/nginx-pod pod/security-context-demo pod/resource-demo"
+                        + WAIT);
+        eventually(() -> assertThat(field("-n samples statefulset/web", "{.status.readyReplicas}"))
+                .isEqualTo("3"));
+        assertThat(machine.kubectl("-n samples exec security-context-demo -- id"))
+                .startsWith("uid=1000 gid=3000");
+        eventually(() -> assertThat(machine.sh("kubectl -n samples exec resource-demo -- wget -qO- nginx-service")
+                        .output())
+                .contains("it works"));
+        eventually(() -> assertThat(machine.sh("curl -s -H 'Host: example.com' 192.168.77.1")
+                        .output())
+                .contains("it works"));
+        machine.kubectl("delete namespace samples" + WAIT);
     }
 
     @Test

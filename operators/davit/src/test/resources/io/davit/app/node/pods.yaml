@@ -145,3 +145,15 @@ spec:
   volumes: [{name: work, emptyDir: {}}]
 ---
 {apiVersion: v1, kind: Pod, metadata: {name: late}, spec: {activeDeadlineSeconds: 2, containers: [{name: c, image: "busybox:1"}]}}
+---
+{apiVersion: v1, kind: Pod, metadata: {name: host-port}, spec: {containers: [{name: c, image: "nginx:1.29", ports: [{containerPort: 80, hostPort: 8181}]}]}}
+---
+apiVersion: batch/v1
+kind: Job
+metadata: {name: retried}
+spec:
+  backoffLimit: 1
+  template:
+    spec:
+      restartPolicy: Never
+      containers: [{name: c, image: "busybox:1", command: ["false"]}]
