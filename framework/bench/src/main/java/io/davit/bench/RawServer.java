@@ -33,7 +33,7 @@ import reactor.netty.http.server.HttpServerResponse;
  * The same bytes by Reactor Netty alone: what HTTP and TLS cost when nobody does any work.
  *
  * <p>A GET of {@code /bytes/N} answers with N bytes, a POST with what was sent, and each POST to {@code /events} goes to everybody who
- * reads {@code /watch}. It wants a bearer token but does not look at it.
+ * reads {@code /watch}. {@code /review} is an admission webhook. It wants a bearer token but does not look at it.
  */
 public final class RawServer {
 
@@ -70,6 +70,8 @@ public final class RawServer {
                 .route(routes -> routes.get("/bytes/{size}", this::bytes)
                         .get("/watch", this::watch)
                         .post("/events", this::event)
+                        .post("/review", ReviewServer::allow)
+                        .post("/echo/review", ReviewServer::allow)
                         .post(
                                 "/echo",
                                 (request, response) -> response.status(201)
@@ -122,7 +124,7 @@ public final class RawServer {
         return body;
     }
 
-    private static SslContext tls(Credential serving) {
+    static SslContext tls(Credential serving) {
         try {
             return SslContextBuilder.forServer(serving.key(), serving.chain())
                     .sslProvider(SslProvider.JDK)

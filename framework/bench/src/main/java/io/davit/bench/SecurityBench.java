@@ -2,11 +2,11 @@ package io.davit.bench;
 
 import java.io.IOException;
 import java.io.PrintStream;
-import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.Comparator;
@@ -107,18 +107,26 @@ public final class SecurityBench {
                 median(rates[0]) / median(rates[1])));
     }
 
-    /** A create that a webhook is asked about, beside one that it is not asked about and a call of the webhook. */
-    private void review(SecuredServer server) {
+    /**
+     * A create that a webhook is asked about, beside one that it is not asked about and a call of the webhook. The webhook has a process of its own, so that both
+     * calls have to wake another one.
+     */
+    private void review(SecuredServer server) throws IOException {
         progress.println("  webhook");
-        try (ReviewServer webhook = new ReviewServer();
-                Target direct = new Target(URI.create(webhook.url()), "", null, 1, new Usage(List.of()))) {
+        Path authority = directory.resolve("webhook.crt");
+        List<String> command = new ArrayList<>(options.rawServer());
+        command.add(authority.toString());
+        try (ServerProcess webhook = ServerProcess.start(command, directory.resolve("webhook.err"));
+                Target direct = new Target(webhook.address(), "", null, 1, new Usage(List.of()))) {
             server.send("/api/v1/namespaces", "{\"metadata\":{\"name\":\"" + REVIEWED + "\"}}")
                     .block(Target.PATIENCE);
             server.send("/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations", """
                     {"metadata":{"name":"bench"},"webhooks":[{"name":"bench.davit.io","sideEffects":"None","admissionReviewVersions":["v1"],\
                     "namespaceSelector":{"matchLabels":{"kubernetes.io/metadata.name":"%s"}},"clientConfig":{"url":"%s","caBundle":"%s"},\
                     "rules":[{"apiGroups":[""],"apiVersions":["v1"],"operations":["CREATE"],"resources":["configmaps"]}]}]}""".formatted(
-                                    REVIEWED, webhook.url(), webhook.caBundle()))
+                                    REVIEWED,
+                                    webhook.address() + "/review",
+                                    Base64.getEncoder().encodeToString(Files.readAllBytes(authority))))
                     .block(Target.PATIENCE);
             byte[] review = ("{\"uid\":\"1\","
                             + new String(Payload.configMap("one"), StandardCharsets.UTF_8).substring(1))
@@ -133,7 +141,7 @@ public final class SecurityBench {
                                     direct.usage(),
                                     1,
                                     SecuredServer.turn(options),
-                                    client -> direct.create("/echo", review))
+                                    client -> direct.create("/echo/review", review))
                             .percentile(0.5)));
             double through = median(times[0]);
             double without = median(times[1]);
