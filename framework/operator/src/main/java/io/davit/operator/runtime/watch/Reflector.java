@@ -39,6 +39,9 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
     private static final int SHORTEST_PAUSE = 10;
     private static final int LONGEST_PAUSE = 30_000;
 
+    /** Those before it take under a second and are nothing to report: connections end, servers forget, and definitions change. */
+    private static final int REPORTED_FAILURE = 5;
+
     private final ApiClient api;
     private final String path;
     private final Class<T> type;
@@ -156,8 +159,7 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
     }
 
     private void failed(String reason, int failures) {
-        // A single failure is nothing to report: connections end, and servers forget.
-        if (!closed && (failures == 2 || (failures > 2 && !reason.equals(problem)))) {
+        if (!closed && (failures == REPORTED_FAILURE || (failures > REPORTED_FAILURE && !reason.equals(problem)))) {
             LOG.warn("{} cannot be watched, which is tried again until it works: {}", path, reason);
         }
         problem = reason;
