@@ -19,7 +19,7 @@ final class KeyStates {
 
     /** The place of a key, until the next one is looked for. */
     int find(byte[] key) {
-        if (size * 2 > hashes.length) {
+        if (size > hashes.length / 4 * 3) {
             grow();
         }
         return find(hash(key));
