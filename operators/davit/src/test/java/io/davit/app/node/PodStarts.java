@@ -10,6 +10,8 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.Watcher;
 import io.fabric8.kubernetes.client.WatcherException;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,7 +23,7 @@ import java.util.function.Predicate;
 /** Starts pods in turns through the API and by the same calls straight to the runtime, and prints the medians. It runs in a {@link TestMachine}. */
 public final class PodStarts {
 
-    private static final int WARM_UP = 10;
+    private static final int WARM_UP = 60;
     private static final int MEASURED = 30;
     private static final String IMAGE = "busybox:1";
 
@@ -91,7 +93,17 @@ public final class PodStarts {
         }
     }
 
-    private static long direct(Cri cri, String name) {
+    /** With the mounts that every pod has. */
+    private static long direct(Cri cri, String name) throws IOException {
+        Path files = Files.createDirectories(Path.of("files")).toAbsolutePath();
+        String file = Files.writeString(files.resolve("file"), "").toString();
+        List<Message> mounts = List.of(
+                new Message()
+                        .text(1, "/var/run/secrets/kubernetes.io/serviceaccount")
+                        .text(2, files.toString())
+                        .flag(3, true),
+                new Message().text(1, "/dev/termination-log").text(2, file),
+                new Message().text(1, "/etc/hosts").text(2, file));
         Message sandbox = new Message()
                 .message(1, new Message().text(1, name).text(2, name).text(3, "bench"))
                 .text(3, Path.of("logs").toAbsolutePath().toString())
@@ -106,8 +118,11 @@ public final class PodStarts {
         Message container = new Message()
                 .message(1, new Message().text(1, "c"))
                 .message(2, new Message().text(1, cri.image(IMAGE).orElseThrow().id()))
+                .messages(7, mounts)
                 .text(11, name + ".log");
-        cri.startContainer(cri.createContainer(id, container, sandbox));
+        String started = cri.createContainer(id, container, sandbox);
+        cri.startContainer(started);
+        cri.container(started).orElseThrow();
         long time = System.nanoTime() - start;
         cri.stopSandbox(id);
         cri.removeSandbox(id);

@@ -282,7 +282,8 @@ final class TestMachine implements AutoCloseable {
     static List<String> java(String... arguments) {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
+                // Tests are over before the optimizing compiler pays; a benchmark runs as users do.
+                Boolean.getBoolean("davit.node-bench") ? "-XX:+TieredCompilation" : "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC",
                 "-XX:-UsePerfData",
                 "--enable-native-access=ALL-UNNAMED",
