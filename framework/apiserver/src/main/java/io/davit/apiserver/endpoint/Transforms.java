@@ -13,7 +13,6 @@ import io.davit.model.GroupVersionKind;
 import io.davit.model.json.Json;
 import io.davit.registry.cache.CachedObject;
 import io.davit.registry.resource.ServedVersion;
-import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -49,8 +48,7 @@ final class Transforms {
         Pieces body = new Pieces();
         boolean plain = form.transform() instanceof Transform.None;
         Transformer transformer = transformer(request, served, form.transform());
-        boolean compact = form.encoding() == Encoding.PROTOBUF || (form.encoding() == Encoding.JSON && !form.pretty());
-        if (!compact || !transformer.goesByElement(objects)) {
+        if (!transformer.goesByElement(objects)) {
             body.add(Writing.bytes(list(request, served, meta, objects, form), form));
             return body;
         }
@@ -63,25 +61,13 @@ final class Transforms {
             frame.remove("items");
             Protobuf.encodeList(frame, kind, elements, body::add);
         } else {
-            addJson(frame, elements, body);
+            TextList.write(frame, elements, form, body);
         }
         return body;
     }
 
     private static String version(ObjectNode frame) {
         return frame.path("apiVersion").asString("");
-    }
-
-    private static void addJson(ObjectNode frame, Iterator<ObjectNode> elements, Pieces body) {
-        byte[] around = Json.bytes(frame);
-        int end = around.length - "]}".length();
-        body.add(around, 0, end);
-        for (String between = ""; elements.hasNext(); between = ",") {
-            body.add(between.getBytes(StandardCharsets.US_ASCII));
-            body.add(Json.bytes(elements.next()));
-        }
-        body.add(around, end, around.length - end);
-        body.add(new byte[] {'\n'});
     }
 
     private static Iterator<ObjectNode> elements(

@@ -1,0 +1,46 @@
+package io.davit.apiserver.endpoint;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.davit.apiserver.negotiation.Encoding;
+import io.davit.apiserver.negotiation.Negotiated;
+import io.davit.apiserver.negotiation.Transform;
+import io.davit.apiserver.negotiation.Writing;
+import io.davit.model.json.Json;
+import java.io.ByteArrayOutputStream;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.node.ObjectNode;
+
+class TextListTest {
+
+    @ParameterizedTest
+    @CsvSource({"JSON, false", "JSON, true", "YAML, false"})
+    void givesTheBytesOfTheWholeTree(Encoding encoding, boolean pretty) {
+        Negotiated form = new Negotiated(encoding, Transform.NONE, pretty);
+        for (int count : List.of(0, 1, 100, 101, 250)) {
+            List<ObjectNode> elements = IntStream.range(0, count)
+                    .mapToObj(number -> Json.object().put("name", "é" + number).put("text", "two\nlines\n\n"))
+                    .toList();
+            ObjectNode whole = frame();
+            whole.withArrayProperty("items").addAll(elements);
+            Pieces body = new Pieces();
+
+            TextList.write(frame(), elements.iterator(), form, body);
+
+            ByteArrayOutputStream sent = new ByteArrayOutputStream();
+            body.send().toIterable().forEach(sent::writeBytes);
+            assertThat(sent.toString(UTF_8)).isEqualTo(new String(Writing.bytes(whole, form), UTF_8));
+        }
+    }
+
+    private static ObjectNode frame() {
+        ObjectNode frame = Json.object().put("kind", "List").put("apiVersion", "v1");
+        frame.putObject("metadata").put("resourceVersion", "7");
+        frame.putArray("items");
+        return frame;
+    }
+}
