@@ -63,6 +63,8 @@ record OperatorTestCustomizer(Class<?> home, List<Class<?>> operators) implement
         clock.setPrimary(true);
         beans.registerBeanDefinition("davitTestClock", clock);
         if (process != null) {
+            // Spring Boot's own would have the next process set up logging anew in the middle of a run.
+            context.getBeanFactory().registerSingleton("springBootLoggingLifecycle", new Object());
             context.addBeanFactoryPostProcessor(process);
             context.addBeanFactoryPostProcessor(
                     any -> process.surroundings().ifPresent(found -> properties.put(NAMESPACES, found.namespace())));
