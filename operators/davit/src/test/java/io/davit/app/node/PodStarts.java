@@ -122,7 +122,7 @@ public final class PodStarts {
                 .text(11, name + ".log");
         String started = cri.createContainer(id, container, sandbox);
         cri.startContainer(started);
-        cri.container(started).orElseThrow();
+        var _ = cri.container(started).orElseThrow();
         long time = System.nanoTime() - start;
         cri.stopSandbox(id);
         cri.removeSandbox(id);
