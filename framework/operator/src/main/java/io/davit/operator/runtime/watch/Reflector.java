@@ -36,11 +36,8 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
 
     private static final Duration BRIEF = Duration.ofSeconds(5);
     private static final Duration PATIENCE = Duration.ofMillis(500);
-    private static final int SHORTEST_PAUSE = 10;
+    private static final int SHORTEST_PAUSE = 50;
     private static final int LONGEST_PAUSE = 30_000;
-
-    /** Those before it take under a second and are nothing to report: connections end, servers forget, and definitions change. */
-    private static final int REPORTED_FAILURE = 5;
 
     private final ApiClient api;
     private final String path;
@@ -159,7 +156,8 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
     }
 
     private void failed(String reason, int failures) {
-        if (!closed && (failures == REPORTED_FAILURE || (failures > REPORTED_FAILURE && !reason.equals(problem)))) {
+        // A single failure is nothing to report: connections end, and servers forget.
+        if (!closed && (failures == 2 || (failures > 2 && !reason.equals(problem)))) {
             LOG.warn("{} cannot be watched, which is tried again until it works: {}", path, reason);
         }
         problem = reason;
@@ -168,7 +166,7 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
     /** Pauses grow, and differ from watch to watch so that they don't all come at once. */
     private static void pause(int failures) throws InterruptedException {
         if (failures > 0) {
-            int most = Math.min(LONGEST_PAUSE, SHORTEST_PAUSE << (2 * Math.min(failures - 1, 6)));
+            int most = Math.min(LONGEST_PAUSE, SHORTEST_PAUSE << Math.min(failures, 10));
             Thread.sleep(ThreadLocalRandom.current().nextInt(most / 2, most));
         }
     }
