@@ -34,7 +34,9 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
     /** The server ends a watch after one to two times this, so that the watches of many clients spread over its replicas. */
     private static final int SECONDS = 300;
 
-    private static final Duration BRIEF = Duration.ofSeconds(5);
+    /** A watch that ends sooner, and without an event, counts as failed. */
+    private static final Duration BRIEF = Duration.ofSeconds(1);
+
     private static final Duration PATIENCE = Duration.ofMillis(500);
     private static final int SHORTEST_PAUSE = 50;
     private static final int LONGEST_PAUSE = 30_000;
@@ -50,7 +52,9 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
     private volatile String revision = "";
     private volatile @Nullable String problem = "no objects yet";
     private volatile boolean closed;
-    private long connected;
+
+    /** How many attempts in a row have failed. */
+    private int failures;
 
     /**
      * @param path of all objects, which may have a query with selectors
@@ -125,42 +129,42 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
 
     private void run() {
         long lost = System.nanoTime();
-        int failures = 0;
         while (!closed) {
+            boolean resumes = !revision.isEmpty();
             try {
                 pause(failures);
                 api.awaitAnswer(lost);
-                if (revision.isEmpty()) {
+                if (!resumes) {
                     list();
                 }
-                watch();
-                failures = hasLasted() ? 0 : failures + 1;
+                if (!watch()) {
+                    failures++;
+                }
             } catch (InterruptedException e) {
                 return;
             } catch (IOException | RuntimeException e) {
-                failures = hasLasted() ? 1 : failures + 1;
                 int code = e instanceof KubernetesClientException refused ? refused.getCode() : 0;
                 if (code == 0) {
                     lost = System.nanoTime();
                 } else if (code == GONE) {
                     revision = "";
                 }
-                failed(String.valueOf(e.getMessage()), failures);
+                String reason = String.valueOf(e.getMessage());
+                // An old revision expires with each compaction and each change of a definition. That of a new list must not.
+                if (code != GONE || !resumes) {
+                    failed(reason);
+                }
+                problem = reason;
             }
         }
     }
 
-    /** Whether the last watch was connected for some time. */
-    private boolean hasLasted() {
-        return problem == null && System.nanoTime() - connected > BRIEF.toNanos();
-    }
-
-    private void failed(String reason, int failures) {
-        // A single failure is nothing to report: connections end, and servers forget.
+    private void failed(String reason) {
+        failures++;
+        // A single failure is nothing to report: connections end.
         if (!closed && (failures == 2 || (failures > 2 && !reason.equals(problem)))) {
             LOG.warn("{} cannot be watched, which is tried again until it works: {}", path, reason);
         }
-        problem = reason;
     }
 
     /** Pauses grow, and differ from watch to watch so that they don't all come at once. */
@@ -184,22 +188,37 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
         revision = listing.revision();
     }
 
-    private void watch() throws IOException {
+    /** Watches until the server ends it. Returns whether the watch has worked; however it ends, earlier failures then no longer count. */
+    private boolean watch() throws IOException {
         Duration time = Duration.ofSeconds(SECONDS + ThreadLocalRandom.current().nextInt(SECONDS));
-        try (WatchStream<T> events = api.watch(path, type, revision, time)) {
-            connected = System.nanoTime();
+        String from = revision;
+        boolean worked;
+        try (WatchStream<T> events = api.watch(path, type, from, time)) {
+            long connected = System.nanoTime();
             problem = null;
             started.complete(null);
-            for (var event = events.next(); event != null; event = events.next()) {
-                switch (event) {
-                    case WatchStream.Present<T>(T object) -> put(reduction.apply(object));
-                    case WatchStream.Gone<T>(T object) -> remove(reduction.apply(object));
-                    case WatchStream.Bookmark<T> bookmark -> {
-                        // Its revision is all that it brings.
-                    }
+            try {
+                follow(events);
+            } finally {
+                worked = !revision.equals(from) || System.nanoTime() - connected > BRIEF.toNanos();
+                if (worked) {
+                    failures = 0;
                 }
-                revision = event.revision();
             }
+        }
+        return worked;
+    }
+
+    private void follow(WatchStream<T> events) throws IOException {
+        for (var event = events.next(); event != null; event = events.next()) {
+            switch (event) {
+                case WatchStream.Present<T>(T object) -> put(reduction.apply(object));
+                case WatchStream.Gone<T>(T object) -> remove(reduction.apply(object));
+                case WatchStream.Bookmark<T> bookmark -> {
+                    // Its revision is all that it brings.
+                }
+            }
+            revision = event.revision();
         }
     }
 

@@ -84,6 +84,22 @@ class ReflectorTest {
         assertThat(changes).containsExactlyInAnyOrder("gone was deleted", "other changed", "new was added");
     }
 
+    /** As when a definition changes again and again. Pauses that doubled each time would add up to minutes. */
+    @Test
+    void pausesDoNotGrowWhileWatchesWork() throws Exception {
+        ScriptedServer server = serve(100);
+        watch(server, 1);
+        for (int round = 1; round <= 15; round++) {
+            String name = "object-" + round;
+            int watches = server.watches.size();
+            server.tell("ADDED", name, 100 + round);
+            TestServer.await(name, () -> changes.contains(name + " was added"));
+            server.forget();
+            TestServer.await("another watch", () -> server.watches.size() > watches);
+        }
+        assertThat(server.watches).hasSize(16);
+    }
+
     private ScriptedServer serve(int streams) {
         ScriptedServer server = new ScriptedServer(streams);
         open.push(server);
