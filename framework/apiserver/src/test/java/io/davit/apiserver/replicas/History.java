@@ -4,13 +4,17 @@ import io.davit.storage.Change;
 import io.davit.storage.Store;
 import io.davit.storage.Subscription;
 import io.davit.storage.WatchListener;
+import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /** What has really happened under a prefix, as the store itself tells it. */
 final class History implements WatchListener, AutoCloseable {
+
+    private static final Duration PATIENCE = Duration.ofSeconds(5);
 
     private final ConcurrentSkipListMap<Long, String> changes = new ConcurrentSkipListMap<>();
     private final Store store;
@@ -22,10 +26,14 @@ final class History implements WatchListener, AutoCloseable {
         subscription = store.watch(prefix, store.revision(), this);
     }
 
-    /** The store may be another process, which tells others first. */
+    /** A store may tell a server, and the server its clients, before it tells this listener. */
     private void reach(long revision) {
         if (known < revision) {
             store.catchUp();
+        }
+        long end = System.nanoTime() + PATIENCE.toNanos();
+        while (known < revision && System.nanoTime() < end) {
+            LockSupport.parkNanos(Duration.ofMillis(1).toNanos());
         }
     }
 
@@ -40,6 +48,7 @@ final class History implements WatchListener, AutoCloseable {
         changes.put(
                 change.revision(),
                 event(change.isCreate() ? "ADDED" : change.isDelete() ? "DELETED" : "MODIFIED", name));
+        known = change.revision();
     }
 
     static String event(String type, String name) {
