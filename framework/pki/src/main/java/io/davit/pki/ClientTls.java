@@ -1,16 +1,10 @@
 package io.davit.pki;
 
-import java.io.IOException;
 import java.net.Socket;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.SecureRandom;
-import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
-import java.util.HexFormat;
 import java.util.List;
 import javax.net.ssl.KeyManager;
-import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.TrustManager;
@@ -32,7 +26,7 @@ public final class ClientTls {
     public static SSLContext trusting(List<X509Certificate> authorities, @Nullable Credential user) {
         try {
             return context(authorities.isEmpty() ? null : new TrustManager[] {Authorities.trusting(authorities)}, user);
-        } catch (GeneralSecurityException | IOException e) {
+        } catch (GeneralSecurityException e) {
             throw new PkiException("the certificates cannot be used: " + e.getMessage(), e);
         }
     }
@@ -41,7 +35,7 @@ public final class ClientTls {
     public static SSLContext trustingAnybody(@Nullable Credential user) {
         try {
             return context(new TrustManager[] {new Anybody()}, user);
-        } catch (GeneralSecurityException | IOException e) {
+        } catch (GeneralSecurityException e) {
             throw new PkiException("the certificate cannot be used: " + e.getMessage(), e);
         }
     }
@@ -54,7 +48,7 @@ public final class ClientTls {
     public static SSLContext trustingOnly(String fingerprint, @Nullable Credential user) {
         try {
             return context(new TrustManager[] {new PinnedCertificate(fingerprint)}, user);
-        } catch (GeneralSecurityException | IOException e) {
+        } catch (GeneralSecurityException e) {
             throw new PkiException("the certificate cannot be used: " + e.getMessage(), e);
         }
     }
@@ -67,34 +61,16 @@ public final class ClientTls {
     public static SSLContext trustingAuthority(String hash) {
         try {
             return context(new TrustManager[] {new PinnedAuthority(hash)}, null);
-        } catch (GeneralSecurityException | IOException e) {
+        } catch (GeneralSecurityException e) {
             throw new PkiException("TLS cannot be used: " + e.getMessage(), e);
         }
     }
 
     private static SSLContext context(TrustManager @Nullable [] trust, @Nullable Credential user)
-            throws GeneralSecurityException, IOException {
+            throws GeneralSecurityException {
         SSLContext tls = SSLContext.getInstance("TLS");
-        tls.init(user == null ? null : keys(user), trust, null);
+        tls.init(user == null ? null : new KeyManager[] {new FixedKeyManager(user)}, trust, null);
         return tls;
-    }
-
-    /** The store never leaves this method; it wants a password all the same. */
-    private static KeyManager[] keys(Credential user) throws GeneralSecurityException, IOException {
-        byte[] random = new byte[16];
-        new SecureRandom().nextBytes(random);
-        char[] password = HexFormat.of().formatHex(random).toCharArray();
-        KeyStore store = empty();
-        store.setKeyEntry("user", user.key(), password, user.chain().toArray(Certificate[]::new));
-        KeyManagerFactory managers = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-        managers.init(store, password);
-        return managers.getKeyManagers();
-    }
-
-    private static KeyStore empty() throws GeneralSecurityException, IOException {
-        KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
-        store.load(null, null);
-        return store;
     }
 
     /** An extended trust manager also takes the place of the check of host names. */

@@ -1,0 +1,75 @@
+package io.davit.pki;
+
+import java.net.Socket;
+import java.security.Principal;
+import java.security.PrivateKey;
+import java.security.cert.X509Certificate;
+import java.util.Arrays;
+import java.util.List;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.X509ExtendedKeyManager;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Shows one certificate: as a client, to servers that accept its issuer; as a server, to everybody. The JDK's own manager needs a key store, which
+ * takes 20,000 rounds of hashing to encrypt the key and to decrypt it again.
+ */
+final class FixedKeyManager extends X509ExtendedKeyManager {
+
+    private static final String ALIAS = "user";
+
+    private final Credential user;
+
+    FixedKeyManager(Credential user) {
+        this.user = user;
+    }
+
+    private @Nullable String choose(List<String> keyTypes, Principal @Nullable [] issuers) {
+        boolean accepted = issuers == null
+                || issuers.length == 0
+                || user.chain().stream().anyMatch(each -> Arrays.asList(issuers).contains(each.getIssuerX500Principal()));
+        return accepted && keyTypes.contains(user.certificate().getPublicKey().getAlgorithm()) ? ALIAS : null;
+    }
+
+    @Override
+    public @Nullable String chooseClientAlias(String[] keyTypes, Principal @Nullable [] issuers, @Nullable Socket socket) {
+        return choose(Arrays.asList(keyTypes), issuers);
+    }
+
+    @Override
+    public @Nullable String chooseEngineClientAlias(
+            String[] keyTypes, Principal @Nullable [] issuers, @Nullable SSLEngine engine) {
+        return choose(Arrays.asList(keyTypes), issuers);
+    }
+
+    @Override
+    public @Nullable String chooseServerAlias(String keyType, Principal @Nullable [] issuers, @Nullable Socket socket) {
+        return choose(List.of(keyType), issuers);
+    }
+
+    @Override
+    public @Nullable String chooseEngineServerAlias(
+            String keyType, Principal @Nullable [] issuers, @Nullable SSLEngine engine) {
+        return choose(List.of(keyType), issuers);
+    }
+
+    @Override
+    public String @Nullable [] getClientAliases(String keyType, Principal @Nullable [] issuers) {
+        return choose(List.of(keyType), issuers) == null ? null : new String[] {ALIAS};
+    }
+
+    @Override
+    public String @Nullable [] getServerAliases(String keyType, Principal @Nullable [] issuers) {
+        return getClientAliases(keyType, issuers);
+    }
+
+    @Override
+    public X509Certificate[] getCertificateChain(String alias) {
+        return user.chain().toArray(X509Certificate[]::new);
+    }
+
+    @Override
+    public PrivateKey getPrivateKey(String alias) {
+        return user.key();
+    }
+}
