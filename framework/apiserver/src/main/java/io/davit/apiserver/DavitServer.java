@@ -13,20 +13,12 @@ import io.davit.registry.network.UnusedAllocations;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.boot.Banner;
-import org.springframework.boot.SpringApplication;
-import org.springframework.boot.WebApplicationType;
-import org.springframework.boot.context.logging.LoggingApplicationListener;
 import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.context.support.GenericApplicationContext;
-import org.springframework.core.env.AbstractEnvironment;
-import org.springframework.core.io.DefaultResourceLoader;
 
 /** A running API layer. It serves from when {@link #start} returns until it is closed. */
 public final class DavitServer implements AutoCloseable {
@@ -47,19 +39,7 @@ public final class DavitServer implements AutoCloseable {
 
     /** Starts on the store, the address and the keys of the options. */
     public static DavitServer start(DavitServerOptions options) {
-        SpringApplication application = new SpringApplication(
-                new DefaultResourceLoader(DavitServer.class.getClassLoader()), ApiServerConfiguration.class);
-        application.setWebApplicationType(WebApplicationType.REACTIVE);
-        application.setBannerMode(Banner.Mode.OFF);
-        application.setLogStartupInfo(false);
-        application.setRegisterShutdownHook(false);
-        // An application around the server keeps its configuration, listeners and live reloads to itself.
-        application.setEnvironment(new AbstractEnvironment() {});
-        application.setListeners(List.of(new LoggingApplicationListener()));
-        // who calls a webhook tells of its failure, in one line
-        application.setDefaultProperties(Map.of("logging.level.reactor.netty.http.client.HttpClientConnect", "off"));
-        application.setInitializers(List.of(made -> prepare((GenericApplicationContext) made, options)));
-        DavitServer server = new DavitServer(options, application.run());
+        DavitServer server = new DavitServer(options, ServerContext.start(options));
         server.tellWhereItIs();
         return server;
     }
@@ -73,12 +53,6 @@ public final class DavitServer implements AutoCloseable {
         }
         ServerLease among = lease;
         unused = registry().freeUnused(() -> among == null || among.isFirst());
-    }
-
-    private static void prepare(GenericApplicationContext made, DavitServerOptions options) {
-        made.registerBean(DavitServerOptions.class, () -> options);
-        // In place of Spring Boot's own, which undoes the logging of the whole JVM when the server is closed.
-        made.getBeanFactory().registerSingleton("springBootLoggingLifecycle", new Object());
     }
 
     public int port() {

@@ -3,7 +3,6 @@ package io.davit.app;
 import io.davit.model.json.Json;
 import java.security.GeneralSecurityException;
 import java.security.KeyPairGenerator;
-import java.text.MessageFormat;
 import javax.net.ssl.SSLContext;
 
 /** Sets up, on another processor, what a server needs early and a JVM does only once. Nothing here logs: how much is logged is not known yet. */
@@ -28,7 +27,5 @@ final class Preload {
         } catch (GeneralSecurityException e) {
             // Whoever needs it fails with a better message.
         }
-        // Spring makes one, which reads the list of all locales.
-        var _ = new MessageFormat("");
     }
 }

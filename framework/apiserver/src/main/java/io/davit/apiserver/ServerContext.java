@@ -1,0 +1,70 @@
+package io.davit.apiserver;
+
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.logging.LogLevel;
+import org.springframework.boot.logging.LoggingInitializationContext;
+import org.springframework.boot.logging.LoggingSystem;
+import org.springframework.boot.web.server.reactive.context.ReactiveWebServerApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.MessageSource;
+import org.springframework.context.MessageSourceResolvable;
+import org.springframework.context.NoSuchMessageException;
+import org.springframework.context.annotation.ConfigurationClassPostProcessor;
+import org.springframework.context.support.AbstractApplicationContext;
+import org.springframework.core.env.AbstractEnvironment;
+import org.springframework.core.env.ConfigurableEnvironment;
+
+/**
+ * The Spring context of one server. It is made without a {@code SpringApplication}: an application around the server keeps its properties and
+ * listeners to itself, and looking for them would be a tenth of the start.
+ */
+final class ServerContext {
+
+    private ServerContext() {}
+
+    static ConfigurableApplicationContext start(DavitServerOptions options) {
+        ClassLoader classes = ServerContext.class.getClassLoader();
+        ConfigurableEnvironment noProperties = new AbstractEnvironment() {};
+        setUpLogging(classes, noProperties);
+        ReactiveWebServerApplicationContext context = new ReactiveWebServerApplicationContext();
+        context.setClassLoader(classes);
+        context.setEnvironment(noProperties);
+        context.getBeanFactory().registerSingleton(AbstractApplicationContext.MESSAGE_SOURCE_BEAN_NAME, new NoMessages());
+        context.registerBean(DavitServerOptions.class, () -> options);
+        context.registerBean(ApiServerConfiguration.class, ApiServerConfiguration::new);
+        context.registerBean(ConfigurationClassPostProcessor.class, ConfigurationClassPostProcessor::new);
+        context.refresh();
+        return context;
+    }
+
+    /** As Spring Boot does for an application, unless that has been done. */
+    private static void setUpLogging(ClassLoader classes, ConfigurableEnvironment environment) {
+        LoggingSystem logging = LoggingSystem.get(classes);
+        logging.beforeInitialize();
+        logging.getSystemProperties(environment).apply();
+        logging.initialize(new LoggingInitializationContext(environment), null, null);
+        // who calls a webhook tells of its failure, in one line
+        logging.setLogLevel("reactor.netty.http.client.HttpClientConnect", LogLevel.OFF);
+    }
+
+    /** Spring's own empty source reads the list of all locales. */
+    private static final class NoMessages implements MessageSource {
+
+        @Override
+        public @Nullable String getMessage(
+                String code, Object @Nullable [] arguments, @Nullable String otherwise, @Nullable Locale locale) {
+            return otherwise;
+        }
+
+        @Override
+        public String getMessage(String code, Object @Nullable [] arguments, @Nullable Locale locale) {
+            throw new NoSuchMessageException(code);
+        }
+
+        @Override
+        public String getMessage(MessageSourceResolvable message, @Nullable Locale locale) {
+            throw new NoSuchMessageException(message.toString());
+        }
+    }
+}
