@@ -54,8 +54,8 @@ public final class ExtensionServers implements AutoCloseable {
 
     private static final Caller AGGREGATOR = Caller.of("system:kube-aggregator", "system:masters");
     private static final Duration PATIENCE = Duration.ofSeconds(5);
-    private static final Duration SHORTEST_TICK = Duration.ofMillis(250);
-    private static final Duration LONGEST_TICK = Duration.ofSeconds(1);
+    private static final Duration SHORTEST_RETRY = Duration.ofMillis(250);
+    private static final Duration LONGEST_RETRY = Duration.ofSeconds(1);
     private static final int AT_ONCE = 16;
 
     private final Catalog catalog;
@@ -64,7 +64,7 @@ public final class ExtensionServers implements AutoCloseable {
     private final ExtensionClient client;
     private final Clock clock;
     private final ChangeSignal changes;
-    private final RetryLoop loop = new RetryLoop("extension-servers", this::step, SHORTEST_TICK, LONGEST_TICK);
+    private final RetryLoop loop = new RetryLoop("extension-servers", this::step, SHORTEST_RETRY, LONGEST_RETRY);
     private volatile Map<GroupVersion, Extension> extensions = Map.of();
     private volatile long generation;
 
@@ -161,7 +161,11 @@ public final class ExtensionServers implements AutoCloseable {
                 .gather(Gatherers.mapConcurrent(AT_ONCE, this::ask))
                 .toList()
                 .forEach(this::learn);
-        return !extensions.isEmpty();
+        extensions.values().stream()
+                .map(Extension::next)
+                .min(Comparator.naturalOrder())
+                .ifPresent(next -> loop.wakeAfter(Duration.between(clock.instant(), next).plusMillis(1)));
+        return false;
     }
 
     /** Takes over what the APIServices say now. What is known of a server stays while its address does. */

@@ -55,6 +55,15 @@ public final class RetryLoop implements AutoCloseable {
         }
     }
 
+    /** For a step that is done for now: the next one is made after this time at the latest. */
+    public void wakeAfter(Duration wait) {
+        try {
+            retry = thread.schedule(this::wake, wait.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (RejectedExecutionException e) {
+            LOG.log(Level.DEBUG, "no more steps: closed");
+        }
+    }
+
     @Override
     public void close() {
         thread.shutdownNow();
@@ -99,10 +108,6 @@ public final class RetryLoop implements AutoCloseable {
     private void tryAgain() {
         long wait = Math.min(longest.toMillis(), shortest.toMillis() << Math.min(tries, 20));
         tries++;
-        try {
-            retry = thread.schedule(this::wake, wait, TimeUnit.MILLISECONDS);
-        } catch (RejectedExecutionException e) {
-            LOG.log(Level.DEBUG, "no more steps: closed");
-        }
+        wakeAfter(Duration.ofMillis(wait));
     }
 }
