@@ -30,7 +30,8 @@ final class ServerContext {
         ReactiveWebServerApplicationContext context = new ReactiveWebServerApplicationContext();
         context.setClassLoader(classes);
         context.setEnvironment(noProperties);
-        context.getBeanFactory().registerSingleton(AbstractApplicationContext.MESSAGE_SOURCE_BEAN_NAME, new NoMessages());
+        context.getBeanFactory()
+                .registerSingleton(AbstractApplicationContext.MESSAGE_SOURCE_BEAN_NAME, new NoMessages());
         context.registerBean(DavitServerOptions.class, () -> options);
         context.registerBean(ApiServerConfiguration.class, ApiServerConfiguration::new);
         context.registerBean(ConfigurationClassPostProcessor.class, ConfigurationClassPostProcessor::new);

@@ -27,12 +27,14 @@ final class FixedKeyManager extends X509ExtendedKeyManager {
     private @Nullable String choose(List<String> keyTypes, Principal @Nullable [] issuers) {
         boolean accepted = issuers == null
                 || issuers.length == 0
-                || user.chain().stream().anyMatch(each -> Arrays.asList(issuers).contains(each.getIssuerX500Principal()));
+                || user.chain().stream()
+                        .anyMatch(each -> Arrays.asList(issuers).contains(each.getIssuerX500Principal()));
         return accepted && keyTypes.contains(user.certificate().getPublicKey().getAlgorithm()) ? ALIAS : null;
     }
 
     @Override
-    public @Nullable String chooseClientAlias(String[] keyTypes, Principal @Nullable [] issuers, @Nullable Socket socket) {
+    public @Nullable String chooseClientAlias(
+            String[] keyTypes, Principal @Nullable [] issuers, @Nullable Socket socket) {
         return choose(Arrays.asList(keyTypes), issuers);
     }
 

@@ -164,7 +164,8 @@ public final class ExtensionServers implements AutoCloseable {
         extensions.values().stream()
                 .map(Extension::next)
                 .min(Comparator.naturalOrder())
-                .ifPresent(next -> loop.wakeAfter(Duration.between(clock.instant(), next).plusMillis(1)));
+                .ifPresent(next ->
+                        loop.wakeAfter(Duration.between(clock.instant(), next).plusMillis(1)));
         return false;
     }
 

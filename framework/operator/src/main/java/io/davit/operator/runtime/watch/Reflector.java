@@ -150,7 +150,8 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
                     revision = "";
                 }
                 String reason = String.valueOf(e.getMessage());
-                // An old revision expires with each compaction and each change of a definition. That of a new list must not.
+                // An old revision expires with each compaction and each change of a definition. That of a new list must
+                // not.
                 if (code != GONE || !resumes) {
                     failed(reason);
                 }
