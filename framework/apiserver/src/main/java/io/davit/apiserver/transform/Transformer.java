@@ -11,6 +11,7 @@ import io.davit.model.json.Json;
 import java.time.Clock;
 import java.util.Comparator;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -57,6 +58,14 @@ public final class Transformer {
                 throw notAcceptable("you requested PartialObjectMetadataList, but the requested object is not a list ("
                         + kind + ")");
         };
+    }
+
+    /** The JSON of a document with only metadata, up to where they begin; null for other documents. */
+    public @Nullable String beforeMetadata() {
+        return transform instanceof Transform.Metadata metadata
+                ? "{\"kind\":\"PartialObjectMetadata\",\"apiVersion\":\"meta.k8s.io/%s\",\"metadata\":"
+                        .formatted(metadata.version())
+                : null;
     }
 
     /** The object of a watch's event; a Table tells its columns only when it is the {@code first}. */

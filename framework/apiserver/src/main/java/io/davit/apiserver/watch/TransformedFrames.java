@@ -9,7 +9,12 @@ import io.davit.kinds.protobuf.Protobuf;
 import io.davit.model.error.ApiException;
 import io.davit.model.json.Json;
 import io.davit.registry.cache.CachedObject;
+import io.davit.registry.cache.StoredJson;
 import io.davit.registry.resource.ServedVersion;
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -18,20 +23,37 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class TransformedFrames implements Frames {
 
+    private static final int FRAME = 128;
+
     private final ServedVersion served;
     private final Encoding encoding;
     private final Transformer transformer;
+    private final @Nullable String beforeMetadata;
     private boolean begun;
 
     public TransformedFrames(ServedVersion served, Encoding encoding, Transformer transformer) {
         this.served = served;
         this.encoding = encoding;
         this.transformer = transformer;
+        this.beforeMetadata = encoding == Encoding.PROTOBUF ? null : transformer.beforeMetadata();
     }
 
     @Override
     public byte[] event(String type, CachedObject object) {
-        return frame(type, Viewed.of(served, object, served.current().bytes(object)));
+        byte[] json = served.current().bytes(object);
+        return beforeMetadata != null && Arrays.equals(json, object.json())
+                ? metadataLine(type, json)
+                : frame(type, Viewed.of(served, object, json));
+    }
+
+    /** A garbage collector watches the metadata of every object, so these are copied and not parsed. */
+    private byte[] metadataLine(String type, byte[] stored) {
+        ByteArrayOutputStream line = new ByteArrayOutputStream(stored.length + FRAME);
+        line.writeBytes(
+                ("{\"type\":\"" + type + "\",\"object\":" + beforeMetadata).getBytes(StandardCharsets.US_ASCII));
+        line.writeBytes(StoredJson.metadata(stored));
+        line.writeBytes("}}\n".getBytes(StandardCharsets.US_ASCII));
+        return line.toByteArray();
     }
 
     @Override

@@ -2,7 +2,6 @@ package io.davit.registry.cache;
 
 import io.davit.model.json.Json;
 import io.davit.model.json.Unicode;
-import io.davit.model.meta.Meta;
 import io.davit.storage.Entry;
 import io.davit.storage.Outcome;
 import io.davit.storage.StoreException;
@@ -144,9 +143,8 @@ public final class CachedObject {
 
     /** The same state under another resourceVersion, as the event of its deletion shows it. */
     CachedObject at(long otherRevision) {
-        ObjectNode tree = tree();
-        Meta.of(tree).resourceVersion(Long.toString(otherRevision));
-        return new CachedObject(key, Json.bytes(tree), createRevision, otherRevision);
+        byte[] other = StoredJson.withRevision(StoredJson.withoutRevision(json()), otherRevision);
+        return new CachedObject(key, other, createRevision, otherRevision);
     }
 
     /** The bytes as a view shows them, made once per view. */

@@ -66,6 +66,33 @@ public final class StoredJson {
         return stored;
     }
 
+    /** The value of {@code metadata}, without parsing. */
+    public static byte[] metadata(byte[] json) {
+        int begin = metadataOffset(json) + METADATA.length - 1;
+        int end = begin;
+        int depth = 0;
+        do {
+            switch (json[end]) {
+                case '{' -> depth++;
+                case '}' -> depth--;
+                case '"' -> end = closingQuote(json, end);
+                default -> {
+                    // Nothing else begins or ends an object.
+                }
+            }
+            end++;
+        } while (depth > 0);
+        return Arrays.copyOfRange(json, begin, end);
+    }
+
+    private static int closingQuote(byte[] json, int opening) {
+        int at = opening + 1;
+        while (json[at] != '"') {
+            at += json[at] == '\\' ? 2 : 1;
+        }
+        return at;
+    }
+
     /** Where {@code "metadata":} starts: what is before it says only apiVersion and kind. */
     public static int metadataOffset(byte[] json) {
         int last = json.length - METADATA.length;
