@@ -216,6 +216,10 @@ final class WriteEndpoint {
         Snapshot found = plan.read(served.stored().cache(), selection);
         registry.deleter().deleteAll(target, found.objects(), deletion(query), options(request, query));
         ListMeta meta = plan.meta(found, selection);
+        if (form.asStored() && !request.trail().wantsAnswer()) {
+            ListBody body = ListBody.of(served, meta, found.objects());
+            return Responses.pieces(request, form.contentType(), body.length(), body.pieces());
+        }
         return Responses.tree(request, 200, transforms.list(request, served, meta, found.objects(), form), form);
     }
 
