@@ -20,6 +20,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -44,6 +45,7 @@ public final class HttpWebhooks implements Webhooks, AutoCloseable {
     private static final int MAX_CLIENTS = 200;
     private static final int HTTPS = 443;
     private static final int LAST_PORT = 65_535;
+    private static final Pattern PORT = Pattern.compile("0*[0-9]{1,5}");
 
     private final ConnectionProvider connections = ConnectionProvider.builder("webhooks")
             .maxConnections(64)
@@ -87,7 +89,6 @@ public final class HttpWebhooks implements Webhooks, AutoCloseable {
             ObjectNode review,
             Duration timeout) {
         Place place = Place.of(endpoint);
-        String shown = "Post " + Json.quote(place.url() + limit(timeout)) + ": ";
         InetSocketAddress address;
         try {
             WebhookEndpoint.Service service = endpoint.service();
@@ -95,7 +96,7 @@ public final class HttpWebhooks implements Webhooks, AutoCloseable {
                     ? InetSocketAddress.createUnresolved(place.host(), place.port())
                     : services.of(service);
         } catch (WebhookFailure e) {
-            throw new WebhookFailure(shown + e.message());
+            throw new WebhookFailure(shown(place, timeout) + e.message());
         }
         Span span = Span.current().call("POST " + place.url());
         Answer answer = null;
@@ -108,14 +109,18 @@ public final class HttpWebhooks implements Webhooks, AutoCloseable {
         } catch (RuntimeException e) {
             String why = ConnectionFailures.describe(Exceptions.unwrap(e), address);
             LOG.warn("webhook failed url={} reason={}", place.url(), why);
-            throw new WebhookFailure(shown + why);
+            throw new WebhookFailure(shown(place, timeout) + why);
         } finally {
             span.end(answer == null ? 0 : answer.code());
         }
         if (answer == null) {
-            throw new WebhookFailure(shown + "EOF");
+            throw new WebhookFailure(shown(place, timeout) + "EOF");
         }
         return answer.json();
+    }
+
+    private static String shown(Place place, Duration timeout) {
+        return "Post " + Json.quote(place.url() + limit(timeout)) + ": ";
     }
 
     private static Mono<Answer> send(
@@ -199,7 +204,7 @@ public final class HttpWebhooks implements Webhooks, AutoCloseable {
             if (digits.isEmpty()) {
                 return HTTPS;
             }
-            if (!digits.matches("0*[0-9]{1,5}") || Integer.parseInt(digits) > LAST_PORT) {
+            if (!PORT.matcher(digits).matches() || Integer.parseInt(digits) > LAST_PORT) {
                 throw new WebhookFailure("dial tcp: address " + digits + ": invalid port");
             }
             return Integer.parseInt(digits);

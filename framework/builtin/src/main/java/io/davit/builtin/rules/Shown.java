@@ -48,7 +48,9 @@ public final class Shown {
 
     /** What differs between the shown forms of two values, line by line; empty when nothing does. */
     public static String difference(String type, @Nullable JsonNode before, @Nullable JsonNode after) {
-        return LineDiff.unified(lines(of(type, before)), lines(of(type, after)));
+        JsonNode was = of(type, before);
+        JsonNode is = of(type, after);
+        return was.equals(is) ? "" : LineDiff.unified(lines(was), lines(is));
     }
 
     private static List<String> lines(JsonNode shown) {
