@@ -74,7 +74,9 @@ public final class LimitRanger implements AdmissionPlugin {
 
     private static boolean concerns(Attributes attributes) {
         if (attributes.isAbout("", "persistentvolumeclaims")) {
-            return true;
+            // Or a claim outside later bounds could never lose its finalizer.
+            ObjectNode old = attributes.old();
+            return old == null || !old.path("metadata").has("deletionTimestamp");
         }
         boolean resize = attributes.target().groupResource().equals(PODS)
                 && attributes.target().subresource().equals("resize");

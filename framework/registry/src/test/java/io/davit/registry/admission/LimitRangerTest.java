@@ -10,7 +10,10 @@ import io.davit.registry.Registry;
 import io.davit.registry.cache.CachedObject;
 import io.davit.registry.request.Target;
 import io.davit.registry.resource.Body;
+import io.davit.registry.resource.Decoded;
 import io.davit.registry.resource.ServedVersion;
+import io.davit.registry.write.DeleteRequest;
+import io.davit.registry.write.Precondition;
 import io.davit.registry.write.WriteOptions;
 import io.davit.storage.memory.MemoryStore;
 import java.time.Clock;
@@ -84,6 +87,34 @@ class LimitRangerTest {
                           "accessModes":["ReadWriteOnce"],"resources":{"requests":{"storage":"6Gi"}}}}"""))
                 .hasMessage("persistentvolumeclaims \"big\" is forbidden: maximum storage usage per"
                         + " PersistentVolumeClaim is 5Gi, but request is 6Gi");
+    }
+
+    @Test
+    void letsAClaimGoThatIsOutsideLaterBounds() {
+        create("persistentvolumeclaims", """
+                {"apiVersion":"v1","kind":"PersistentVolumeClaim","metadata":{"name":"old"},"spec":{
+                  "accessModes":["ReadWriteOnce"],"resources":{"requests":{"storage":"4Gi"}}}}""");
+        create("limitranges", """
+                {"apiVersion":"v1","kind":"LimitRange","metadata":{"name":"later"},"spec":{"limits":[
+                  {"type":"PersistentVolumeClaim","max":{"storage":"1Gi"}}]}}""");
+        ServedVersion claims = Objects.requireNonNull(
+                registry.catalog().find(new GroupVersionResource("", "v1", "persistentvolumeclaims")));
+        Target claim = Target.of(claims, "default", "old");
+        registry.deleter().delete(claim, DeleteRequest.PLAIN, WriteOptions.system());
+
+        registry.writer()
+                .update(
+                        claim,
+                        object -> {
+                            ObjectNode free = object.deepCopy();
+                            free.withObjectProperty("metadata").remove("finalizers");
+                            return Decoded.clean(free);
+                        },
+                        Precondition.NONE,
+                        false,
+                        WriteOptions.system());
+
+        assertThat(claims.stored().cache().get(claim.key())).isNull();
     }
 
     private static String pod(String name, String resources) {
