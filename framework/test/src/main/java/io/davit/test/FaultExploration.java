@@ -8,6 +8,7 @@ import io.davit.test.fault.Write;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +22,8 @@ final class FaultExploration {
 
     /** After which operators have looked again at everything. */
     private static final Duration PATIENCE = Duration.ofMinutes(11);
+
+    private static final String SEED = "davit.faults.seed";
 
     private final List<String> chosen;
     private final Queue<PlannedFault> faults = new ArrayDeque<>();
@@ -38,9 +41,10 @@ final class FaultExploration {
         }
     }
 
-    /** @param chosen the texts of the faults to try; empty for all */
+    /** @param chosen the texts of the faults to try; empty for all. A seed on the command line takes their place. */
     FaultExploration(List<String> chosen) {
-        this.chosen = chosen;
+        String seed = System.getProperty(SEED);
+        this.chosen = seed == null ? chosen : List.of(seed);
     }
 
     /** Whether the last run ended well, and another one is left. */
@@ -103,7 +107,8 @@ final class FaultExploration {
         List<PlannedFault> all = PlannedFault.all(one.writes(), other.writes());
         for (String each : chosen) {
             faults.add(all.stream()
-                    .filter(fault -> fault.toString().equals(each))
+                    .filter(fault ->
+                            fault.toString().equals(each) || fault.seed().equals(each))
                     .findFirst()
                     .orElseThrow(() ->
                             new AssertionError("@ExploreFaults names \"%s\", which cannot happen here. What can:%s"
@@ -139,7 +144,9 @@ final class FaultExploration {
     }
 
     private String again() {
-        return "\nTo try this fault alone: @ExploreFaults(\"" + present + "\")";
+        PlannedFault fault = Objects.requireNonNull(present);
+        return "\nTo try this fault alone: @ExploreFaults(\"%s\"), or run this test with -D%s=%s"
+                .formatted(fault, SEED, fault.seed());
     }
 
     private static String lines(List<?> lines) {

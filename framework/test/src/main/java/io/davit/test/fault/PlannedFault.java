@@ -32,6 +32,11 @@ public record PlannedFault(Fault fault, Write write, int nth) {
         return List.copyOf(all);
     }
 
+    /** Names this fault on a command line. It is the same in every run and on every machine. */
+    public String seed() {
+        return Integer.toUnsignedString(toString().hashCode());
+    }
+
     /** {@code the operator dies after 'apply Secret login'}. Tests name the fault by this text. */
     @Override
     public String toString() {

@@ -78,6 +78,20 @@ class BrokenOperatorsTest {
                 .contains("ConfigMap: 2 instead of 1 (tea-");
     }
 
+    @Test
+    void replaysAFailureFromItsSeed() {
+        String found = failureOf(Creating.class);
+        try {
+            System.setProperty("davit.faults.seed", found.replaceAll("(?s).*-Ddavit.faults.seed=(\\d+).*", "$1"));
+            assertThat(failureOf(Creating.class))
+                    .startsWith(found.lines().findFirst().orElseThrow());
+            System.setProperty("davit.faults.seed", "1");
+            assertThat(failureOf(Creating.class)).contains("\"1\", which cannot happen here");
+        } finally {
+            System.clearProperty("davit.faults.seed");
+        }
+    }
+
     @OperatorTest(BelievesItsCache.class)
     static class Caching {
 
