@@ -52,7 +52,7 @@ public final class ControllersBench {
                         + line(
                                 "a namespace with " + objects + " objects goes, s",
                                 emptied,
-                                Limits.secondsForNamespace())
+                                Limits.secondsForNamespace(objects / Crowd.KINDS))
                         + String.format(
                                 Locale.ROOT, "%n%-45s %8s %8s%n", "GET and PUT of another client, ms", "median", "99 %")
                         + line("alone", alone)

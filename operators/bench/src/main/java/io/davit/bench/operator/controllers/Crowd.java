@@ -1,5 +1,6 @@
 package io.davit.bench.operator.controllers;
 
+import io.davit.admission.verdict.Action;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -17,6 +18,8 @@ import java.util.concurrent.TimeUnit;
 
 /** A namespace with objects of twenty kinds. Its ConfigMaps have a finalizer, which a client removes as soon as they are being deleted. */
 final class Crowd {
+
+    static final int KINDS = 20;
 
     private static final int PATIENCE = 5;
 
