@@ -27,7 +27,7 @@ public final class SecurityBench {
      * Turns that do not count. A server that has just started is slow, encryption above all, until the JVM has compiled its code; the server beside it
      * may have run for minutes.
      */
-    private static final int FIRST_TURNS = 6;
+    private static final int FIRST_TURNS = 20;
 
     /** One client alone would take minutes to warm up the call of a webhook, and the figure is about tenths of a millisecond. */
     private static final int FIRST_REVIEWS = 30;
