@@ -82,7 +82,12 @@ final class NodePods {
         if (rejection.isPresent()) {
             return makeRoom(pod) ? Next.after(MAKING_ROOM) : agent.reject(pod, rejection.get());
         }
-        Next next = agent.attend(pod, address);
+        Next next;
+        try {
+            next = agent.attend(pod, address);
+        } finally {
+            runtime.recordStarts(pod);
+        }
         return new Next(Stream.concat(next.after().stream(), left.stream()).min(Comparator.naturalOrder()));
     }
 

@@ -9,7 +9,6 @@ import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.EphemeralContainer;
 import io.fabric8.kubernetes.api.model.HostIP;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.PodIP;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodStatus;
@@ -54,14 +53,15 @@ final class PodLife {
 
     /** The pod with the address that it is about to get. */
     private static Pod addressed(Pod pod, Addresses addresses) {
-        return pod.getStatus() != null && addresses.pod().equals(pod.getStatus().getPodIP())
-                ? pod
-                : new PodBuilder(pod)
-                        .editOrNewStatus()
-                        .withHostIP(addresses.node())
-                        .withPodIP(addresses.pod())
-                        .endStatus()
-                        .build();
+        if (pod.getStatus() != null && addresses.pod().equals(pod.getStatus().getPodIP())) {
+            return pod;
+        }
+        PodStatus status = new PodStatusBuilder(pod.getStatus())
+                .withHostIP(addresses.node())
+                .withPodIP(addresses.pod())
+                .build();
+        // A builder would copy the whole spec.
+        return new Pod(pod.getApiVersion(), pod.getKind(), pod.getMetadata(), pod.getSpec(), status);
     }
 
     /**

@@ -7,6 +7,11 @@ import io.davit.containers.linux.Mounts;
 import io.davit.containers.volumes.NodeDirectory;
 import io.davit.containers.volumes.Sources;
 import io.davit.node.ContainerRuntime;
+import io.davit.node.ContainerRuntime.Ended;
+import io.davit.node.ContainerRuntime.Sandbox;
+import io.davit.node.ContainerRuntime.Start;
+import io.davit.node.ContainerRuntime.Started;
+import io.davit.node.ContainerRuntime.State;
 import io.davit.node.access.PodAccess;
 import io.davit.node.access.PodContainers;
 import io.davit.node.access.Surroundings;
@@ -137,6 +142,11 @@ public final class CriRuntime implements ContainerRuntime, AutoCloseable {
                 .reduce("missing", (earlier, later) -> later);
     }
 
+    /** Records the Events of containers that have started. They wait for this, so that the start and its status have the machine to themselves. */
+    public void recordStarts(Pod pod) {
+        Optional.ofNullable(pods.get(Owner.of(pod))).ifPresent(each -> each.recordStarts(pod));
+    }
+
     /** Kills what still runs of a pod that has ended, and frees its address and volumes. Its logs stay. */
     public void finish(Pod pod) throws IOException {
         Owner owner = Owner.of(pod);
@@ -186,9 +196,9 @@ public final class CriRuntime implements ContainerRuntime, AutoCloseable {
 
     private RunningPod of(Pod pod) {
         Owner owner = Owner.of(pod);
-        known.add(owner);
+        boolean isNew = known.add(owner);
         return pods.computeIfAbsent(
-                owner, any -> new RunningPod(node, pulled, version.substring(0, version.lastIndexOf('/') + 1)));
+                owner, any -> new RunningPod(node, pulled, version.substring(0, version.lastIndexOf('/') + 1), isNew));
     }
 
     private void notice(Owner owner) {

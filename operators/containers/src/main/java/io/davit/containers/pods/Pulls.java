@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** Gets the images of one pod. Pulls run in the background, and failed ones are repeated after 10, 20, 40 seconds and so on, up to five minutes. */
@@ -39,8 +40,13 @@ final class Pulls {
         this.pulled = pulled;
     }
 
-    /** Goes on with the image once it is there; until then, says why the container waits. */
-    Start with(Pod pod, Container container, Instant now, Function<Cri.Image, Start> then) {
+    /** Goes on with the image once it is there; until then, says why the container waits. {@code events} takes a reason and a message. */
+    Start with(
+            Pod pod,
+            Container container,
+            Instant now,
+            Consumer<Map.Entry<String, String>> events,
+            Function<Cri.Image, Start> then) {
         String name = container.getImage();
         String policy = Objects.requireNonNullElse(container.getImagePullPolicy(), "IfNotPresent");
         boolean fresh = takeDone(name);
@@ -49,11 +55,10 @@ final class Pulls {
                 : node.cri().image(name);
         if (present.isPresent()) {
             if (!fresh) {
-                node.events(pod)
-                        .normal(
-                                "Pulled",
-                                "Container image \"%s\" already present on machine and can be accessed by the pod"
-                                        .formatted(name));
+                events.accept(Map.entry(
+                        "Pulled",
+                        "Container image \"%s\" already present on machine and can be accessed by the pod"
+                                .formatted(name)));
             }
             return then.apply(present.get());
         }

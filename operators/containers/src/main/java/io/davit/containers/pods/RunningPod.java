@@ -29,10 +29,13 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -62,8 +65,17 @@ final class RunningPod implements AutoCloseable {
     private List<SandboxItem> sandboxes = List.of();
     private List<ContainerItem> containers = List.of();
 
-    /** @param scheme what the ids in a status begin with, such as {@code containerd://} */
-    RunningPod(NodeContext node, PulledImages pulled, String scheme) {
+    /** Reasons and messages of Events that are yet to be recorded. */
+    private final Queue<Map.Entry<String, String>> starts = new ArrayDeque<>();
+
+    private boolean isNew;
+
+    /**
+     * @param scheme what the ids in a status begin with, such as {@code containerd://}
+     * @param isNew whether the node is known to have nothing of the pod
+     */
+    RunningPod(NodeContext node, PulledImages pulled, String scheme, boolean isNew) {
+        this.isNew = isNew;
         this.node = node;
         this.cri = node.cri();
         this.scheme = scheme;
@@ -71,15 +83,43 @@ final class RunningPod implements AutoCloseable {
         this.pulls = new Pulls(node, pulled);
     }
 
+    /** Volumes come first. Only the token is fetched while the sandbox starts: it takes two requests, and no container runs before it is there. */
     Sandbox sandbox(Pod pod) {
-        try {
-            volumes.setUp(pod, node.cluster().now());
+        if (mounted != null) {
             mounted = pod;
-        } catch (NodeException e) {
-            return new Unprepared("FailedMount", String.valueOf(e.getMessage()));
+            return readySandbox(pod);
         }
+        Instant now = node.cluster().now();
+        Optional<Sandbox> failed = failedMount(() -> volumes.setUpOwn(pod, now));
+        if (failed.isPresent()) {
+            return failed.get();
+        }
+        CompletableFuture<Optional<Sandbox>> rest = CompletableFuture.supplyAsync(
+                () -> failedMount(() -> volumes.setUp(pod, now)),
+                Thread.ofVirtual().name("mount")::start);
+        Sandbox ready;
+        try {
+            ready = readySandbox(pod);
+        } finally {
+            failed = rest.join();
+        }
+        mounted = failed.isEmpty() ? pod : null;
+        return failed.orElse(ready);
+    }
+
+    private static Optional<Sandbox> failedMount(Runnable mount) {
+        try {
+            mount.run();
+            return Optional.empty();
+        } catch (NodeException e) {
+            return Optional.of(new Unprepared("FailedMount", String.valueOf(e.getMessage())));
+        }
+    }
+
+    private Sandbox readySandbox(Pod pod) {
         String uid = pod.getMetadata().getUid();
-        sandboxes = cri.sandboxes(uid);
+        sandboxes = isNew ? List.of() : cri.sandboxes(uid);
+        isNew = false;
         containers = sandboxes.isEmpty() ? List.of() : cri.containers(uid);
         Optional<String> present = sandboxes.isEmpty() || !sandboxes.getLast().ready()
                 ? Optional.empty()
@@ -156,7 +196,13 @@ final class RunningPod implements AutoCloseable {
             }
             cri.removeContainer(unreported.id());
         }
-        return pulls.with(pod, container, now, image -> create(pod, container, attempt, image));
+        return pulls.with(pod, container, now, starts::add, image -> create(pod, container, attempt, image));
+    }
+
+    void recordStarts(Pod pod) {
+        for (var event = starts.poll(); event != null; event = starts.poll()) {
+            node.events(pod).normal(event.getKey(), event.getValue());
+        }
     }
 
     /** Whether it never ran because the agent, the runtime or its sandbox went away during its start. */
@@ -183,7 +229,7 @@ final class RunningPod implements AutoCloseable {
             }
             return new Refused("CreateContainerError", String.valueOf(e.getMessage()));
         }
-        node.events(pod).normal("Created", "Container created");
+        starts.add(Map.entry("Created", "Container created"));
         Start start = run(pod, container, id);
         removeOldRuns(pod, container);
         return start;
@@ -192,7 +238,10 @@ final class RunningPod implements AutoCloseable {
     private Start run(Pod pod, Container container, String id) {
         try {
             cri.startContainer(id);
-            node.events(pod).normal("Started", "Container started");
+            starts.add(Map.entry("Started", "Container started"));
+            if (container.getLifecycle() != null) {
+                recordStarts(pod); // a hook may take minutes
+            }
             running(pod, container, id).postStart();
         } catch (CriException e) {
             if (e.isUnavailable()) {
@@ -203,6 +252,7 @@ final class RunningPod implements AutoCloseable {
                     .isPresent()) {
                 return new Refused("RunContainerError", String.valueOf(e.getMessage()));
             }
+            recordStarts(pod);
             node.events(pod).warning("Failed", "Error: " + e.getMessage()); // it has ended with StartError
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

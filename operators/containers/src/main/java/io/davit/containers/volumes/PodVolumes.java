@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +36,7 @@ import org.jspecify.annotations.Nullable;
 public final class PodVolumes {
 
     private static final int SETGID = 02000;
+    private static final String API_ACCESS = "kube-api-access-";
 
     private final ApiClient api;
     private final NodeDirectory node;
@@ -55,11 +57,20 @@ public final class PodVolumes {
     }
 
     /** @throws NodeException in kubelet's words if a volume cannot be set up */
-    public synchronized void setUp(Pod pod, Instant now) {
+    public void setUp(Pod pod, Instant now) {
+        setUp(pod, any -> true, now);
+    }
+
+    /** The same without the volume that admission gives every pod for its token, which hardly ever fails. */
+    public void setUpOwn(Pod pod, Instant now) {
+        setUp(pod, volume -> !volume.getName().startsWith(API_ACCESS), now);
+    }
+
+    private synchronized void setUp(Pod pod, Predicate<Volume> which, Instant now) {
         Sources sources = new Sources(api);
         for (Volume volume : pod.getSpec().getVolumes()) {
             try {
-                if (!ready.containsKey(volume.getName())) {
+                if (which.test(volume) && !ready.containsKey(volume.getName())) {
                     ready.put(volume.getName(), setUp(pod, volume, sources, now));
                 }
             } catch (IOException e) {

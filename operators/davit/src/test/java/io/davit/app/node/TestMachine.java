@@ -296,6 +296,11 @@ final class TestMachine implements AutoCloseable {
 
     private static List<String> davitCommand(String... arguments) {
         List<String> command = java("-Xms32m", "-Xmx400m", Davit.class.getName());
+        if (Boolean.getBoolean("davit.node-bench")) {
+            command.set(
+                    command.indexOf("-XX:+UseSerialGC"),
+                    "@" + Path.of("src/main/jvm.options").toAbsolutePath());
+        }
         command.addAll(List.of(arguments));
         return command;
     }
