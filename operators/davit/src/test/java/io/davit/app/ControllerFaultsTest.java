@@ -24,6 +24,7 @@ import io.fabric8.kubernetes.api.model.apps.DaemonSet;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
 import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.certificates.v1.CertificateSigningRequest;
@@ -426,15 +427,20 @@ class ControllerFaultsTest {
     @Running("horizontal-pod-autoscaler-controller")
     void anAutoscalerKeepsItsBounds() {
         apply("apps/v1", "Deployment", "web", "spec: {replicas: 5, " + OF_PODS + "}");
-        HasMetadata autoscaler = apply(
+        apply(
                 "autoscaling/v2",
                 "HorizontalPodAutoscaler",
                 "web",
                 "spec: {maxReplicas: 3, scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web}}");
         cluster.await(Deployment.class, "web", it -> it.getSpec().getReplicas() == 3);
+        cluster.await(HorizontalPodAutoscaler.class, "web", it -> it.getStatus().getLastScaleTime() != null);
+        // The conditions of the look that scaled last only until the next one.
         cluster.awaitQuiet();
-        // Its status is a second write: a process that dies before it leaves no lastScaleTime.
-        cluster.delete(autoscaler);
+        cluster.advance(Duration.ofMinutes(1));
+        cluster.await(
+                HorizontalPodAutoscaler.class,
+                "web",
+                it -> Objects.equals(it.getStatus().getCurrentReplicas(), 3));
     }
 
     /** It moves the clock by years. */

@@ -14,6 +14,7 @@ import io.davit.operator.runtime.match.SelectorKeys;
 import io.davit.operator.runtime.match.Selectors;
 import io.davit.operator.runtime.watch.Key;
 import io.fabric8.kubernetes.api.model.LabelSelector;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscalerBuilder;
@@ -25,10 +26,13 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** One HorizontalPodAutoscaler, with what was decided for it before. */
 final class Autoscaler {
 
+    private static final Logger LOG = LoggerFactory.getLogger(Autoscaler.class);
     private static final String JSON = "application/json";
     private static final String EVENTS_FROM = "horizontal-pod-autoscaler";
 
@@ -39,6 +43,11 @@ final class Autoscaler {
     private Recording past;
     private Instant next = Instant.MIN;
     private @Nullable Long generation;
+    private boolean scaleFailed;
+
+    /** The autoscaler of the present look, as it was last read or written. */
+    private HorizontalPodAutoscaler stored;
+
     private volatile HorizontalPodAutoscalerStatus written = new HorizontalPodAutoscalerStatus();
 
     Autoscaler(Surroundings around, Settings settings, HorizontalPodAutoscaler autoscaler) {
@@ -46,6 +55,7 @@ final class Autoscaler {
         this.settings = settings;
         this.uid = autoscaler.getMetadata().getUid();
         this.key = Key.of(autoscaler);
+        this.stored = autoscaler;
         this.past = Recording.of(autoscaler, around.cluster().now());
     }
 
@@ -71,6 +81,7 @@ final class Autoscaler {
     /** Decides, scales and tells. */
     void look(HorizontalPodAutoscaler autoscaler, Instant again) {
         next = again;
+        stored = autoscaler;
         generation = autoscaler.getMetadata().getGeneration();
         Told told = new Told(autoscaler, around.cluster().now());
         HorizontalPodAutoscalerStatusBuilder status = autoscaler.getStatus() == null
@@ -79,7 +90,7 @@ final class Autoscaler {
         try {
             look(autoscaler, told, status);
         } finally {
-            write(autoscaler, status.withConditions(told.conditions()));
+            write(stored, status.withConditions(told.conditions()));
         }
     }
 
@@ -105,9 +116,43 @@ final class Autoscaler {
             status.withDesiredReplicas(decision.replicas());
         }
         if (decision.isChange()) {
+            String now = around.cluster().now().truncatedTo(ChronoUnit.SECONDS).toString();
+            if (!scaleFailed) {
+                announce(autoscaler, decision, now);
+            }
+            scaleFailed = true;
             scale(autoscaler, target, decision, told);
-            status.withLastScaleTime(
-                    around.cluster().now().truncatedTo(ChronoUnit.SECONDS).toString());
+            scaleFailed = false;
+            status.withLastScaleTime(now);
+        }
+    }
+
+    /**
+     * Writes, before scaling, what the next process could not find out if this one died afterwards: when it scaled, to what size, and that it was
+     * the autoscaler that scaled to zero. Where scaling fails, the status of this look replaces it.
+     */
+    private void announce(HorizontalPodAutoscaler autoscaler, DesiredReplicas decision, String now) {
+        HorizontalPodAutoscalerBuilder announced = new HorizontalPodAutoscalerBuilder(autoscaler)
+                .editOrNewStatus()
+                .withDesiredReplicas(decision.replicas())
+                .withLastScaleTime(now)
+                .endStatus();
+        if (decision.replicas() == 0) {
+            Told told = new Told(autoscaler, around.cluster().now());
+            told.tell(Condition.toZero(true));
+            announced.editStatus().withConditions(told.conditions()).endStatus();
+        }
+        try {
+            stored = around.cluster()
+                    .api()
+                    .send(
+                            "PUT",
+                            statusPath(autoscaler),
+                            JSON,
+                            withHistory(announced.build()),
+                            HorizontalPodAutoscaler.class);
+        } catch (KubernetesClientException e) {
+            LOG.debug("{} scales without having written so: {}", key, reason(e));
         }
     }
 
@@ -152,7 +197,7 @@ final class Autoscaler {
     private void scale(HorizontalPodAutoscaler autoscaler, Target target, DesiredReplicas decision, Told told) {
         String size = "New size: %d; reason: %s".formatted(decision.replicas(), decision.reason());
         try {
-            target.scale(around.cluster().api(), decision.replicas());
+            resize(autoscaler, target, decision.replicas());
         } catch (KubernetesClientException e) {
             warn(autoscaler, "FailedRescale", size + "; error: " + reason(e));
             told.tell(Condition.able(
@@ -176,6 +221,19 @@ final class Autoscaler {
                         autoscaler.getSpec().getBehavior()));
     }
 
+    private void resize(HorizontalPodAutoscaler autoscaler, Target target, int replicas) {
+        ApiClient api = around.cluster().api();
+        try {
+            target.scale(api, replicas);
+        } catch (KubernetesClientException e) {
+            // A write whose answer was lost is sent again, and then conflicts with itself.
+            if (e.getCode() != 409
+                    || Target.read(api, around.plurals(), autoscaler).replicas() != replicas) {
+                throw e;
+            }
+        }
+    }
+
     private void warn(HorizontalPodAutoscaler autoscaler, String reason, String message) {
         around.cluster().events().record(autoscaler, EVENTS_FROM, EventRecorder.Type.Warning, reason, message);
     }
@@ -193,25 +251,29 @@ final class Autoscaler {
         HorizontalPodAutoscaler told = new HorizontalPodAutoscalerBuilder(autoscaler)
                 .withStatus(written)
                 .build();
-        if (Recording.isWanted(autoscaler)) {
+        writeStatus(around.cluster().api(), withHistory(told));
+    }
+
+    private HorizontalPodAutoscaler withHistory(HorizontalPodAutoscaler told) {
+        if (Recording.isWanted(told)) {
             told.getMetadata().getAnnotations().put(Recording.HISTORY, past.text());
         }
-        writeStatus(around.cluster().api(), told);
+        return told;
     }
 
     /** Does nothing where the autoscaler has changed or is gone: then it is looked at again. */
     static void writeStatus(ApiClient api, HorizontalPodAutoscaler told) {
-        String path = Kind.of(told)
-                        .path(
-                                told.getMetadata().getNamespace(),
-                                told.getMetadata().getName())
-                + "/status";
         try {
-            api.tell("PUT", path, JSON, told);
+            api.tell("PUT", statusPath(told), JSON, told);
         } catch (KubernetesClientException e) {
             if (e.getCode() != 404 && e.getCode() != 409) {
                 throw e;
             }
         }
+    }
+
+    private static String statusPath(HorizontalPodAutoscaler autoscaler) {
+        ObjectMeta meta = autoscaler.getMetadata();
+        return Kind.of(autoscaler).path(meta.getNamespace(), meta.getName()) + "/status";
     }
 }
