@@ -4,6 +4,7 @@ import io.davit.apiserver.discovery.ServerVersion;
 import io.davit.apiserver.files.DataDirectory;
 import io.davit.app.cluster.Programs;
 import io.davit.app.envtest.Binaries;
+import io.davit.app.envtest.Daemon;
 import io.davit.app.envtest.EtcdStandIn;
 import io.davit.app.envtest.WarmServer;
 import java.io.IOException;
@@ -11,6 +12,7 @@ import java.io.PrintWriter;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -34,6 +36,15 @@ final class EnvtestCommand implements Callable<Integer> {
     /** Most suites are over before the optimizing compiler pays. */
     private static final String QUICK = "-XX:TieredStopAtLevel=1";
 
+    /** The code of a start runs only once for each test. */
+    private static final List<String> EAGER = List.of(
+            "-XX:Tier3InvocationThreshold=30",
+            "-XX:Tier3MinInvocationThreshold=15",
+            "-XX:Tier3CompileThreshold=300",
+            "-XX:Tier0InvokeNotifyFreqLog=4");
+
+    private static final int IDLE_MINUTES = 30;
+
     @Parameters(paramLabel = "DIR", description = "Where they go; it is made if it is missing.")
     private Path directory = Path.of("");
 
@@ -41,9 +52,14 @@ final class EnvtestCommand implements Callable<Integer> {
     private @Nullable Path kubectl;
 
     @Option(
-            names = "--serve",
+            names = "--no-daemon",
             description =
-                    "Then runs the servers of all tests in this JVM until Ctrl-C, so that they start several times faster.")
+                    "Has each test start a JVM, which takes several times as long. By default one JVM in the background"
+                            + " runs the servers of all tests, and ends after " + IDLE_MINUTES
+                            + " minutes without one.")
+    private boolean noDaemon;
+
+    @Option(names = "--serve", hidden = true, description = "Is that JVM.")
     private boolean serve;
 
     @Spec
@@ -52,6 +68,10 @@ final class EnvtestCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         Path place = directory.toAbsolutePath().normalize();
+        if (serve) {
+            serve(place);
+            return ExitCode.OK;
+        }
         try {
             new Binaries(apiServer(), etcd(), kubectl(), ServerVersion.GIT_VERSION.substring(1)).writeTo(place);
         } catch (FileAlreadyExistsException e) {
@@ -64,24 +84,43 @@ final class EnvtestCommand implements Callable<Integer> {
         out.println("export KUBEBUILDER_ASSETS=" + quoted);
         out.println("export KUBE_API_TEST_DIR=" + quoted);
         out.flush();
-        if (serve) {
-            serve(place);
+        if (noDaemon) {
+            new Daemon(place).dismiss();
+        } else {
+            say(startDaemon(place));
         }
         return ExitCode.OK;
     }
 
-    private void serve(Path place) throws IOException, InterruptedException {
+    /** Returns what to tell of it. The scripts work without one. */
+    private static String startDaemon(Path place) throws InterruptedException {
         if (Programs.find("bash").isEmpty()) {
-            throw new Problem("--serve needs bash on the PATH");
+            return "there is no bash on the PATH, so each test starts a JVM";
         }
+        List<String> command = ThisJvm.running(Davit.class);
+        command.addAll(command.indexOf("-cp"), EAGER);
+        command.addAll(List.of("envtest", place.toString(), "--serve"));
+        try {
+            long process = new Daemon(place).start(command, command + " " + ThisJvm.built());
+            return "process %d runs the servers of tests, and ends after %d minutes without one"
+                    .formatted(process, IDLE_MINUTES);
+        } catch (IOException e) {
+            return "each test starts a JVM, since none runs in the background: " + e.getMessage();
+        }
+    }
+
+    private void say(String line) {
+        PrintWriter err = spec.commandLine().getErr();
+        err.println("davit envtest: " + line);
+        err.flush();
+    }
+
+    private static void serve(Path place) throws IOException, InterruptedException {
         Logging.verbosity(0);
-        var _ = WarmStart.median(1);
+        WarmStart.rehearse();
         WarmServer server = warmServer(place);
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(server), "stop"));
-        PrintWriter err = spec.commandLine().getErr();
-        err.println("Tests now start their servers here. Ctrl-C ends that.");
-        err.flush();
-        server.serve();
+        server.serve(Duration.ofMinutes(IDLE_MINUTES));
     }
 
     static WarmServer warmServer(Path place) throws IOException {
@@ -120,10 +159,7 @@ final class EnvtestCommand implements Callable<Integer> {
             throw new Problem(found + " was written by davit envtest: name the real one with --kubectl");
         }
         if (found == null) {
-            PrintWriter err = spec.commandLine().getErr();
-            err.println(
-                    "davit envtest: there is no kubectl on the PATH. Go's envtest starts without it, fabric8's does not");
-            err.flush();
+            say("there is no kubectl on the PATH. Go's envtest starts without it, fabric8's does not");
         }
         return found == null ? null : found.toAbsolutePath();
     }

@@ -1,8 +1,11 @@
 package io.davit.app;
 
 import java.io.File;
+import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -36,6 +39,11 @@ final class ThisJvm {
         command.addAll(List.of("-cp", classPath()));
         command.addAll(isInOneJar() ? List.of(MAIN + main.getName(), LAUNCHER) : List.of(main.getName()));
         return command;
+    }
+
+    /** When the first file of the class path was written. */
+    static FileTime built() throws IOException {
+        return Files.getLastModifiedTime(Path.of(classPath().split(File.pathSeparator, 2)[0]));
     }
 
     static boolean isInOneJar() {

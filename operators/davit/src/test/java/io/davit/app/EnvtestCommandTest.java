@@ -19,6 +19,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -37,7 +38,41 @@ class EnvtestCommandTest {
         return Davit.commandLine("envtest")
                 .setOut(new PrintWriter(said))
                 .setErr(new PrintWriter(said))
-                .execute("envtest", directory.toString());
+                .execute("envtest", directory.toString(), "--no-daemon");
+    }
+
+    @Test
+    void oneDaemonServesADirectoryUntilItIsDismissed() throws Exception {
+        ProcessHandle daemon = layOutWithDaemon();
+        try {
+            assertThat(layOutWithDaemon()).isEqualTo(daemon);
+            useWithFabric8(temp);
+
+            assertThat(layOut(temp)).isEqualTo(ExitCode.OK);
+            assertThat(daemon.onExit()).succeedsWithin(Duration.ofSeconds(30));
+        } finally {
+            daemon.destroy();
+        }
+    }
+
+    private ProcessHandle layOutWithDaemon() {
+        StringWriter err = new StringWriter();
+        assertThat(Davit.commandLine("envtest")
+                        .setOut(new PrintWriter(said))
+                        .setErr(new PrintWriter(err))
+                        .execute("envtest", temp.toString()))
+                .isEqualTo(ExitCode.OK);
+        assertThat(err.toString()).contains("runs the servers of tests");
+        return ProcessHandle.of(Long.parseLong(err.toString().replaceAll("(?s).*process (\\d+).*", "$1")))
+                .orElseThrow();
+    }
+
+    @Test
+    void aWarmServerEndsWithoutTests() throws Exception {
+        try (WarmServer server = EnvtestCommand.warmServer(temp)) {
+            server.serve(Duration.ofMillis(100));
+        }
+        assertThat(temp).isEmptyDirectory();
     }
 
     @Test
@@ -57,7 +92,7 @@ class EnvtestCommandTest {
         assertThat(layOut(temp)).isEqualTo(ExitCode.OK);
         try (WarmServer server = EnvtestCommand.warmServer(temp)) {
             var _ = Executors.newVirtualThreadPerTaskExecutor().submit(() -> {
-                server.serve();
+                server.serve(Duration.ofMinutes(5));
                 return null;
             });
             useWithFabric8(temp);

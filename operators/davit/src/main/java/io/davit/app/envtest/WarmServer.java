@@ -12,14 +12,18 @@ import java.io.PrintWriter;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.security.MessageDigest;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 
 /**
@@ -27,6 +31,8 @@ import java.util.function.Function;
  *
  * <p>A script finds port and secret in a file that only its user can read. It sends the secret, the program's name, its working directory, the number of
  * flags and the flags, each ended by a zero byte. The program runs until the connection ends, so also when the script is killed.
+ *
+ * <p>It ends when no program runs and that file is gone or another server's.
  */
 public final class WarmServer implements AutoCloseable {
 
@@ -34,6 +40,7 @@ public final class WarmServer implements AutoCloseable {
 
     private static final int LONGEST_WORD = 1 << 16;
     private static final int PATIENCE_MILLIS = 10_000;
+    private static final int CHECK_MILLIS = 1_000;
 
     /** Stands in for one of the binaries. */
     public interface Program {
@@ -47,6 +54,9 @@ public final class WarmServer implements AutoCloseable {
     private final Function<Throwable, String> describe;
     private final ServerSocket listening;
     private final Path file;
+    private final String address;
+    private final AtomicInteger running = new AtomicInteger();
+    private volatile long lastEnd = System.nanoTime();
 
     /** @param describe words for what a program's start throws */
     public WarmServer(Path directory, Map<String, Program> programs, Function<Throwable, String> describe)
@@ -56,21 +66,46 @@ public final class WarmServer implements AutoCloseable {
         this.listening = new ServerSocket(0, 0, InetAddress.ofLiteral("127.0.0.1"));
         this.file = directory.resolve(ADDRESS_FILE);
         Path written = Files.createTempFile(directory, ADDRESS_FILE, ""); // readable by its owner only
-        Files.writeString(written, listening.getLocalPort() + " " + secret + "\n");
+        this.address = listening.getLocalPort() + " " + secret + "\n";
+        Files.writeString(written, address);
         Files.move(written, file, StandardCopyOption.ATOMIC_MOVE);
     }
 
-    /** Returns when it is closed. */
-    public void serve() throws IOException {
+    /**
+     * Returns when it is closed or no longer needed.
+     *
+     * @param idle how long it waits for the next program
+     */
+    public void serve(Duration idle) throws IOException {
         try {
-            while (true) {
-                Socket script = listening.accept();
-                Thread.ofPlatform().name("envtest").daemon().start(() -> run(script));
+            listening.setSoTimeout(CHECK_MILLIS);
+            while (running.get() > 0
+                    || (isAddressed()
+                            && Duration.ofNanos(System.nanoTime() - lastEnd).compareTo(idle) < 0)) {
+                accept();
             }
         } catch (IOException e) {
             if (!listening.isClosed()) {
                 throw e;
             }
+        }
+    }
+
+    private void accept() throws IOException {
+        try {
+            Socket script = listening.accept();
+            running.incrementAndGet();
+            Thread.ofPlatform().name("envtest").daemon().start(() -> run(script));
+        } catch (SocketTimeoutException e) {
+            // time to check whether it is still needed
+        }
+    }
+
+    private boolean isAddressed() throws IOException {
+        try {
+            return Files.readString(file).equals(address);
+        } catch (NoSuchFileException e) {
+            return false;
         }
     }
 
@@ -96,6 +131,9 @@ public final class WarmServer implements AutoCloseable {
             }
         } catch (IOException gone) {
             // the script has ended before it had said what to run
+        } finally {
+            lastEnd = System.nanoTime();
+            running.decrementAndGet();
         }
     }
 
@@ -121,6 +159,8 @@ public final class WarmServer implements AutoCloseable {
     @Override
     public void close() throws IOException {
         listening.close();
-        Files.deleteIfExists(file);
+        if (isAddressed()) {
+            Files.deleteIfExists(file);
+        }
     }
 }
