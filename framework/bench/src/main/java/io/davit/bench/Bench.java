@@ -36,8 +36,6 @@ public final class Bench {
     /** A million objects would keep a peer busy for an hour, half of it with removing them. */
     private static final int MOST_IN_PEER = 50_000;
 
-    private static final Duration SETTLE = Duration.ofSeconds(2);
-
     private static final Duration LONG_PATIENCE = Duration.ofMinutes(5);
 
     private final BenchOptions options;
@@ -328,10 +326,10 @@ public final class Bench {
         figures.get(from).ifPresent(value -> figures.put(to, value));
     }
 
-    /** Lets a new server finish what it does on its own; memory is what remains. */
-    private static void settle() {
+    /** Lets a new server finish what it does on its own, and give back its garbage; memory is what remains. A short run does not wait for all of that. */
+    private void settle() {
         try {
-            Thread.sleep(SETTLE);
+            Thread.sleep(options.slice().multipliedBy(2));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new BenchException("interrupted", e);
