@@ -118,7 +118,7 @@ final class RunningPod implements AutoCloseable {
 
     private Sandbox readySandbox(Pod pod) {
         String uid = pod.getMetadata().getUid();
-        sandboxes = isNew ? List.of() : cri.sandboxes(uid);
+        sandboxes = isNew && pod.getStatus().getPodIP() == null ? List.of() : cri.sandboxes(uid);
         isNew = false;
         containers = sandboxes.isEmpty() ? List.of() : cri.containers(uid);
         Optional<String> present = sandboxes.isEmpty() || !sandboxes.getLast().ready()
