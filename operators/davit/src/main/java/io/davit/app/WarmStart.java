@@ -15,6 +15,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Supplier;
@@ -24,6 +25,7 @@ final class WarmStart {
 
     private static final int WARM_UP = 5;
     private static final int REHEARSALS = 12;
+    private static final Duration LONGEST_REHEARSING = Duration.ofSeconds(6);
     private static final String DISCOVERY = "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList";
     private static final String DEFINITIONS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
     private static final String DEFINITION = """
@@ -49,7 +51,8 @@ final class WarmStart {
     /** Does what tests do, so that the JVM has compiled it when the first one comes. */
     static void rehearse() throws IOException, InterruptedException {
         Keyring keyring = keyring();
-        for (int i = 0; i < REHEARSALS; i++) {
+        long end = System.nanoTime() + LONGEST_REHEARSING.toNanos();
+        for (int i = 0; i < REHEARSALS && System.nanoTime() - end < 0; i++) {
             var _ = once(() -> keyring, true);
         }
     }
