@@ -1,6 +1,5 @@
 package io.davit.bench.operator.controllers;
 
-import io.davit.admission.verdict.Action;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
