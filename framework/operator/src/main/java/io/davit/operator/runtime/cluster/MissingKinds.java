@@ -3,30 +3,38 @@ package io.davit.operator.runtime.cluster;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.plan.Role;
 import io.davit.operator.runtime.api.Kind;
+import io.fabric8.kubernetes.api.model.APIResource;
 import io.fabric8.kubernetes.api.model.APIResourceList;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Tells which kinds operators need and the cluster does not serve, before a watch fails because of it. */
 public final class MissingKinds {
+
+    private static final int AT_ONCE = 8;
 
     private MissingKinds() {}
 
     /** Their names, such as {@code webpages.example.com/v1}. */
     public static List<String> of(Collection<OperatorPlan> plans, KubernetesClient client) {
-        Map<String, @Nullable APIResourceList> served = new HashMap<>();
-        return plans.stream()
+        List<Kind<?>> kinds = plans.stream()
                 .flatMap(MissingKinds::needed)
                 .distinct()
-                .map(Kind::of)
-                .filter(kind -> !isServed(
-                        kind, served.computeIfAbsent(kind.apiVersion(), version -> client.getApiResources(version))))
+                .<Kind<?>>map(Kind::of)
+                .toList();
+        List<String> versions = kinds.stream().map(Kind::apiVersion).distinct().toList();
+        Map<String, List<APIResource>> served = versions.stream()
+                .gather(Gatherers.mapConcurrent(AT_ONCE, version -> Map.entry(version, served(version, client))))
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+        return kinds.stream()
+                .filter(kind -> served.getOrDefault(kind.apiVersion(), List.of()).stream()
+                        .noneMatch(resource -> resource.getName().equals(kind.plural())))
                 .map(kind -> kind.plural() + " of " + kind.apiVersion())
                 .toList();
     }
@@ -39,9 +47,8 @@ public final class MissingKinds {
                         .map(step -> step.gives().type().asSubclass(HasMetadata.class)));
     }
 
-    private static boolean isServed(Kind<?> kind, @Nullable APIResourceList served) {
-        return served != null
-                && served.getResources().stream()
-                        .anyMatch(resource -> resource.getName().equals(kind.plural()));
+    private static List<APIResource> served(String apiVersion, KubernetesClient client) {
+        APIResourceList served = client.getApiResources(apiVersion);
+        return served == null ? List.of() : served.getResources();
     }
 }
