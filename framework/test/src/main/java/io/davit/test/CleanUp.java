@@ -34,11 +34,10 @@ final class CleanUp {
         remove(made.stream()
                 .filter(place -> !place.isCustom() && !namespace.equals(place.namespace()))
                 .toList());
-        Place home = new Place("v1", "Namespace", null, namespace);
         if (run.collectsGarbage()) {
-            remove(List.of(home));
+            remove(List.of(new Place("v1", "Namespace", null, namespace)));
         } else {
-            run.objects().at(home).delete();
+            SharedCluster.get().discard(namespace);
         }
         try {
             Refusals.refuse(run.operators());

@@ -1,13 +1,18 @@
 package io.davit.test;
 
 import io.davit.operator.runtime.schedule.OperatorClock;
+import io.davit.storage.Entry;
+import io.davit.storage.Store;
 import io.fabric8.kubernetes.client.Config;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.ServiceLoader;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -77,6 +82,34 @@ final class EmbeddedCluster extends SharedCluster {
     @Override
     boolean isQuiet() {
         return controllers.stream().allMatch(TestControllers.Running::isQuiet);
+    }
+
+    @Override
+    OptionalLong revision() {
+        return OptionalLong.of(davit.store().revision());
+    }
+
+    /** Removes the keys from the store: the namespace controller would list every kind, which costs as much as a whole test. */
+    @Override
+    void discard(String namespace) {
+        Store store = davit.store();
+        // The namespace goes first, so that nothing new is admitted to it.
+        remove(store, "/registry/namespaces/" + namespace);
+        Pattern inside = Pattern.compile(".*/" + Pattern.quote(namespace) + "/[^/]+");
+        List<String> keys = store.list("/registry/", null, 0, 0).entries().stream()
+                .map(Entry::key)
+                .filter(inside.asMatchPredicate())
+                .toList();
+        if (keys.stream().anyMatch(key -> key.startsWith("/registry/services/"))) {
+            client().services().inNamespace(namespace).delete(); // only the API frees addresses and ports
+        }
+        keys.forEach(key -> remove(store, key));
+    }
+
+    private static void remove(Store store, String key) {
+        for (Optional<Entry> entry = store.get(key); entry.isPresent(); entry = store.get(key)) {
+            store.compareAndSet(key, entry.get().modRevision(), null);
+        }
     }
 
     @Override

@@ -10,7 +10,6 @@ import io.davit.test.ending.OutsideWorld;
 import io.davit.test.fault.ApiProxy;
 import io.davit.test.fault.FaultPlan;
 import io.davit.test.fault.Write;
-import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -32,6 +31,7 @@ final class FaultRun implements RunningOperators, AutoCloseable {
     private final FaultPlan plan;
     private final String namespace;
     private final TestRun run;
+    private final UnchangedObjects objects;
     private final Surroundings surroundings;
     private final Ending before;
     private final long deadline;
@@ -47,6 +47,7 @@ final class FaultRun implements RunningOperators, AutoCloseable {
         this.plan = plan;
         this.namespace = TestNamespace.nameFor(application.test());
         this.run = application.run(this);
+        this.objects = new UnchangedObjects(SharedCluster.get(), run.objects());
         this.deadline = System.nanoTime() + 2 * application.timeout().toNanos();
         this.surroundings =
                 new Surroundings(namespace, application.config(), application.json(), application.outside());
@@ -70,7 +71,7 @@ final class FaultRun implements RunningOperators, AutoCloseable {
 
     /** What is there once the operators have nothing more to do. */
     Ending ending() {
-        new Waits(run).untilQuiet();
+        new Waits(run).untilQuiet(LOOKS);
         return now();
     }
 
@@ -93,8 +94,15 @@ final class FaultRun implements RunningOperators, AutoCloseable {
         OperatorProcess process = alive;
         return process != null
                 && process.operators().isQuiet()
+                && places().allMatch(place -> isKnown(place, process.proxy()))
                 && process.proxy().isIdle()
-                && places().allMatch(place -> isKnown(place, process.proxy()));
+                && process.operators().isQuiet();
+    }
+
+    /** Fewer than elsewhere, since each look also knows what is on its way to the operators. */
+    @Override
+    public int looks() {
+        return 2;
     }
 
     /** Whether the operators have been told of an object as it is now: on a busy machine that may take longer than they seem idle. */
@@ -102,10 +110,10 @@ final class FaultRun implements RunningOperators, AutoCloseable {
         if (place.namespace() != null && !place.namespace().equals(namespace)) {
             return true;
         }
-        GenericKubernetesResource object = run.objects().at(place).get();
-        return object == null
-                || proxy.hasTold(
-                        place.apiVersion(), place.kind(), object.getMetadata().getResourceVersion());
+        return objects.at(place)
+                .map(it -> proxy.hasTold(
+                        place.apiVersion(), place.kind(), it.getMetadata().getResourceVersion()))
+                .orElse(true);
     }
 
     @Override
@@ -231,9 +239,8 @@ final class FaultRun implements RunningOperators, AutoCloseable {
     }
 
     private Optional<Item> item(Place place) {
-        GenericKubernetesResource object = run.objects().at(place).get();
         boolean elsewhere = place.namespace() != null && !place.namespace().equals(namespace);
-        return Optional.ofNullable(object)
+        return objects.at(place)
                 .map(it -> ClusterObject.of(
                         (elsewhere ? place.namespace() + "/" : "") + place.name(),
                         Objects.requireNonNull(run.objects().serialization().convertValue(it, JsonNode.class))));

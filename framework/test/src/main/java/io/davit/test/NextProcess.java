@@ -37,13 +37,15 @@ final class NextProcess implements BeanFactoryPostProcessor {
 
     private final CompletableFuture<ConfigurableApplicationContext> context = new CompletableFuture<>();
     private final Class<?> test;
+    private final KnownClassFiles classFiles;
 
-    private NextProcess(Class<?> test) {
+    private NextProcess(Class<?> test, KnownClassFiles classFiles) {
         this.test = test;
+        this.classFiles = classFiles;
     }
 
-    static NextProcess prepare(MergedContextConfiguration application) {
-        NextProcess next = new NextProcess(application.getTestClass());
+    static NextProcess prepare(MergedContextConfiguration application, KnownClassFiles classFiles) {
+        NextProcess next = new NextProcess(application.getTestClass(), classFiles);
         Thread.ofPlatform().name("next process").daemon().start(() -> next.load(application));
         return next;
     }
@@ -51,6 +53,10 @@ final class NextProcess implements BeanFactoryPostProcessor {
     /** The one whose context starts in this thread; null for the context of a test class. */
     static @Nullable NextProcess current() {
         return STARTING.isBound() ? STARTING.get() : null;
+    }
+
+    KnownClassFiles classFiles() {
+        return classFiles;
     }
 
     /** Makes the beans, and returns when the context has started. */

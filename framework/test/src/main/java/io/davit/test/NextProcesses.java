@@ -10,17 +10,19 @@ final class NextProcesses implements AutoCloseable {
     private static final int AHEAD = 2;
 
     private final MergedContextConfiguration application;
+    private final KnownClassFiles classFiles;
     private final Queue<NextProcess> prepared = new ArrayDeque<>();
     private boolean closed;
 
     NextProcesses(MergedContextConfiguration application) {
         this.application = application;
+        this.classFiles = new KnownClassFiles(application.getTestClass().getClassLoader());
     }
 
     synchronized NextProcess take() {
-        NextProcess next = prepared.isEmpty() ? NextProcess.prepare(application) : prepared.remove();
+        NextProcess next = prepared.isEmpty() ? NextProcess.prepare(application, classFiles) : prepared.remove();
         while (!closed && prepared.size() < AHEAD) {
-            prepared.add(NextProcess.prepare(application));
+            prepared.add(NextProcess.prepare(application, classFiles));
         }
         return next;
     }

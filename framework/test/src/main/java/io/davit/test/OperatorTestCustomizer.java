@@ -65,6 +65,7 @@ record OperatorTestCustomizer(Class<?> home, List<Class<?>> operators) implement
         if (process != null) {
             // Spring Boot's own would have the next process set up logging anew in the middle of a run.
             context.getBeanFactory().registerSingleton("springBootLoggingLifecycle", new Object());
+            process.classFiles().register(beans);
             context.addBeanFactoryPostProcessor(process);
             context.addBeanFactoryPostProcessor(
                     any -> process.surroundings().ifPresent(found -> properties.put(NAMESPACES, found.namespace())));

@@ -8,8 +8,16 @@ import java.util.Optional;
 /** The operators beside a test, as far as it may look at them. */
 interface RunningOperators {
 
+    /** Enough looks at operators for a busy machine. */
+    int LOOKS = 5;
+
     /** Whether they have seen all changes and have nothing to do. */
     boolean isQuiet();
+
+    /** How many times in a row they must be found quiet before a test goes on. */
+    default int looks() {
+        return LOOKS;
+    }
 
     /** Why they have not started yet; empty if nothing is wrong. */
     Optional<String> problem();

@@ -10,6 +10,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /** The cluster that all operator tests of this JVM run against. It starts with the first of them. */
@@ -94,6 +95,16 @@ abstract sealed class SharedCluster implements AutoCloseable permits EmbeddedClu
     /** Whether the cluster itself has nothing to do, as far as it can tell. */
     boolean isQuiet() {
         return true;
+    }
+
+    /** Changes with every write to the cluster; empty where that is not known without a request. */
+    OptionalLong revision() {
+        return OptionalLong.empty();
+    }
+
+    /** Deletes a namespace whose operators are about to end, and does not wait for it. */
+    void discard(String namespace) {
+        client().namespaces().withName(namespace).delete();
     }
 
     /** The time of operators that run beside this cluster; the cluster's own as well, where it can be moved. */

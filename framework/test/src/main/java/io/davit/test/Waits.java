@@ -14,9 +14,8 @@ import org.jspecify.annotations.Nullable;
 /** Waits for what a test expects, and tells what was there instead. */
 final class Waits {
 
-    private static final int FIRST_PAUSE = 3;
+    private static final int FIRST_PAUSE = 2;
     private static final int PAUSE = 10;
-    private static final int LOOKS = 5;
     private static final int GLANCE = 100;
 
     private final TestRun run;
@@ -79,7 +78,7 @@ final class Waits {
 
     /** There is nothing to watch here: whether somebody still works is only to be asked. */
     void untilQuiet() {
-        untilQuiet(LOOKS);
+        untilQuiet(run.operators().looks());
     }
 
     /** @param looks how many times in a row nobody may be found working */

@@ -25,6 +25,7 @@ import java.util.UUID;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -49,11 +50,16 @@ public final class ApiProxy implements AutoCloseable {
             "upgrade",
             ":status");
 
+    private static final Pattern WATCH = Pattern.compile("(.*&)?watch=(true|1)(&.*)?");
+
     /** How long the operator has to be still before a watch tells what it has held back. */
     private static final Duration PAUSE = Duration.ofMillis(40);
 
     /** How long it has to be still to count as idle. */
-    private static final Duration MOMENT = Duration.ofMillis(15);
+    private static final Duration MOMENT = Duration.ofMillis(8);
+
+    /** An answer that takes longer has met a pause of the whole JVM, which says nothing about the next one. */
+    private static final Duration SLOWEST = Duration.ofMillis(100);
 
     static {
         // Otherwise the events of a watch wait for the acknowledgement of the one before.
@@ -147,7 +153,7 @@ public final class ApiProxy implements AutoCloseable {
             }
             byte[] body = exchange.getRequestBody().readAllBytes();
             String query = Objects.toString(exchange.getRequestURI().getQuery(), "");
-            if (query.matches("(.*&)?watch=(true|1)(&.*)?")) {
+            if (WATCH.matcher(query).matches()) {
                 watch(exchange);
             } else {
                 long began = System.nanoTime();
@@ -156,7 +162,7 @@ public final class ApiProxy implements AutoCloseable {
                     answer(exchange, body);
                 } finally {
                     touch();
-                    slowness = Math.max(last - began, slowness / 2);
+                    slowness = Math.max(Math.min(last - began, SLOWEST.toNanos()), slowness / 2);
                     underway.decrementAndGet();
                 }
             }
@@ -224,7 +230,7 @@ public final class ApiProxy implements AutoCloseable {
             threads.execute(() -> {
                 try {
                     do {
-                        Thread.sleep(PAUSE.dividedBy(8));
+                        Thread.sleep(PAUSE.dividedBy(10));
                     } while (!isStill(PAUSE));
                 } catch (InterruptedException e) {
                     Thread.currentThread().interrupt();

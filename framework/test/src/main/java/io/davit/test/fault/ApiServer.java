@@ -34,6 +34,7 @@ public final class ApiServer implements AutoCloseable {
             return new ApiServer(
                     HttpClient.newBuilder()
                             .sslContext(SSLUtils.sslContext(operators))
+                            .executor(Runnable::run) // no handler blocks, and each change of thread costs time
                             .build(),
                     operators,
                     administrator.getMasterUrl().toString().replaceFirst("/+$", ""),

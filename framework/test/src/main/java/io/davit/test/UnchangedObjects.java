@@ -1,0 +1,32 @@
+package io.davit.test;
+
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/** Reads objects, and does not read them again until something is written to the cluster. */
+final class UnchangedObjects {
+
+    private final SharedCluster cluster;
+    private final ObjectAccess objects;
+    private final Map<Place, Optional<GenericKubernetesResource>> read = new HashMap<>();
+    private OptionalLong revision = OptionalLong.empty();
+
+    UnchangedObjects(SharedCluster cluster, ObjectAccess objects) {
+        this.cluster = cluster;
+        this.objects = objects;
+    }
+
+    /** The object as it is now. */
+    synchronized Optional<GenericKubernetesResource> at(Place place) {
+        OptionalLong now = cluster.revision();
+        if (now.isEmpty() || !now.equals(revision)) {
+            read.clear();
+            revision = now;
+        }
+        return read.computeIfAbsent(
+                place, any -> Optional.ofNullable(objects.at(place).get()));
+    }
+}
