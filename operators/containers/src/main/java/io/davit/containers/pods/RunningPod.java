@@ -30,6 +30,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.time.Instant;
 import java.util.ArrayDeque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -67,6 +68,9 @@ final class RunningPod implements AutoCloseable {
 
     /** Reasons and messages of Events that are yet to be recorded. */
     private final Queue<Map.Entry<String, String>> starts = new ArrayDeque<>();
+
+    /** What the runtime said of containers as they started, by id. The first look follows at once, and need not ask again. */
+    private final Map<String, ContainerDetails> justStarted = new HashMap<>();
 
     private boolean isNew;
 
@@ -200,6 +204,7 @@ final class RunningPod implements AutoCloseable {
     }
 
     void recordStarts(Pod pod) {
+        justStarted.clear();
         for (var event = starts.poll(); event != null; event = starts.poll()) {
             node.events(pod).normal(event.getKey(), event.getValue());
         }
@@ -261,6 +266,7 @@ final class RunningPod implements AutoCloseable {
     }
 
     private Started started(String id, ContainerDetails details) {
+        justStarted.put(id, details);
         return new Started(
                 scheme + id,
                 details.imageId(),
@@ -292,7 +298,9 @@ final class RunningPod implements AutoCloseable {
 
     State look(Pod pod, Container container, ContainerStatus reported, Instant now) {
         String id = CriRuntime.bare(reported.getContainerID());
-        ContainerDetails details = cri.container(id).orElse(null);
+        ContainerDetails details = Optional.ofNullable(justStarted.remove(id))
+                .or(() -> cri.container(id))
+                .orElse(null);
         if (details == null || details.phase() == Phase.EXITED) {
             return ended(pod, container, id, details, now);
         }

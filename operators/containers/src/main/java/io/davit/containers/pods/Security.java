@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Translates security contexts. Settings of a container win over those of its pod. */
-final class Security {
+public final class Security {
 
     private static final int POD = 0;
     private static final int CONTAINER = 1;
@@ -68,14 +68,14 @@ final class Security {
     private final Path profiles;
 
     /** @param profiles the directory of seccomp profiles of type {@code Localhost} */
-    Security(Pod pod, Path profiles) {
+    public Security(Pod pod, Path profiles) {
         this.spec = pod.getSpec();
         this.shared = Objects.requireNonNullElseGet(spec.getSecurityContext(), PodSecurityContext::new);
         this.profiles = profiles;
     }
 
     /** A {@code LinuxSandboxSecurityContext}. */
-    Message ofSandbox() {
+    public Message ofSandbox() {
         if (Boolean.FALSE.equals(spec.getHostUsers())) {
             throw new NodeException("hostUsers: false is not supported by this node");
         }
@@ -108,7 +108,7 @@ final class Security {
      * @param target the id of the container whose processes it sees; empty for none
      * @throws NodeException if it would run as root although it must not
      */
-    Message of(Container container, Cri.Image image, String target) {
+    public Message of(Container container, Cri.Image image, String target) {
         SecurityContext own = own(container);
         Long user = either(own.getRunAsUser(), shared.getRunAsUser());
         if (Boolean.TRUE.equals(either(own.getRunAsNonRoot(), shared.getRunAsNonRoot()))) {
