@@ -22,16 +22,23 @@ class NodeBenchTest {
     private static final Duration IDLE = Duration.ofSeconds(40);
 
     @Test
-    void measuresPodStartsAndAnIdleAgent(@TempDir Path folder) throws Exception {
+    void measuresPodStarts(@TempDir Path folder) throws Exception {
         TestMachine.assumeContainers();
         try (TestMachine machine = new TestMachine(folder, "one")) {
-            Daemon agent = JoinedNode.start(machine);
+            JoinedNode.start(machine);
             System.out.println(machine.run(TestMachine.java(
                                     PodStarts.class.getName(),
                                     machine.file("containerd.sock").toString())
                             .toArray(String[]::new))
                     .ok());
+        }
+    }
 
+    @Test
+    void measuresAnIdleAgent(@TempDir Path folder) throws Exception {
+        TestMachine.assumeContainers();
+        try (TestMachine machine = new TestMachine(folder, "one")) {
+            Daemon agent = JoinedNode.start(machine);
             machine.kubectl("create deployment idle --image=busybox:1 --replicas=" + PODS);
             TestMachine.eventually(
                     () -> assertThat(machine.kubectl("get deployment idle -o 'jsonpath={.status.readyReplicas}'"))

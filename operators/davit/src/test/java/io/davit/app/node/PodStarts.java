@@ -1,9 +1,8 @@
 package io.davit.app.node;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.davit.containers.cri.Cri;
 import io.davit.containers.cri.Message;
+import io.davit.containers.pods.Security;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -25,6 +24,7 @@ public final class PodStarts {
 
     private static final int WARM_UP = 60;
     private static final int MEASURED = 30;
+    private static final Duration REST = Duration.ofMillis(150);
     private static final String IMAGE = "busybox:1";
 
     private PodStarts() {}
@@ -48,9 +48,10 @@ public final class PodStarts {
                 }
             });
             for (int i = 0; i < WARM_UP + MEASURED; i++) {
+                awaitRest(cri);
                 direct.add(direct(cri, "direct-" + i));
+                awaitRest(cri);
                 through.add(through(client, changes, "through-" + i));
-                TestMachine.eventually(() -> assertThat(cri.sandboxes("")).isEmpty());
             }
         }
         System.out.printf(
@@ -59,9 +60,16 @@ public final class PodStarts {
         System.exit(0);
     }
 
-    private static long through(KubernetesClient client, BlockingQueue<Pod> changes, String name)
-            throws InterruptedException {
-        Pod pod = new PodBuilder()
+    /** The kernel removes a pod's network after the runtime has answered, and holds up the next pod meanwhile. */
+    private static void awaitRest(Cri cri) throws InterruptedException {
+        while (!cri.sandboxes("").isEmpty()) {
+            Thread.sleep(REST.dividedBy(10));
+        }
+        Thread.sleep(REST);
+    }
+
+    private static Pod pod(String name) {
+        return new PodBuilder()
                 .withNewMetadata()
                 .withName(name)
                 .withNamespace("default")
@@ -74,6 +82,11 @@ public final class PodStarts {
                 .endContainer()
                 .endSpec()
                 .build();
+    }
+
+    private static long through(KubernetesClient client, BlockingQueue<Pod> changes, String name)
+            throws InterruptedException {
+        Pod pod = pod(name);
         long start = System.nanoTime();
         client.resource(pod).create();
         await(
@@ -93,7 +106,7 @@ public final class PodStarts {
         }
     }
 
-    /** With the mounts that every pod has. */
+    /** With the mounts, the resolver, the resources and the security settings that the agent gives every pod. */
     private static long direct(Cri cri, String name) throws IOException {
         Path files = Files.createDirectories(Path.of("files")).toAbsolutePath();
         String file = Files.writeString(files.resolve("file"), "").toString();
@@ -104,22 +117,27 @@ public final class PodStarts {
                         .flag(3, true),
                 new Message().text(1, "/dev/termination-log").text(2, file),
                 new Message().text(1, "/etc/hosts").text(2, file));
+        Pod pod = pod(name);
+        Security security = new Security(pod, files);
+        Message resolver = new Message().texts(1, List.of("10.0.0.10")).texts(2, List.of("svc.cluster.local"));
+        Message resources = new Message().number(1, 100_000).number(3, 2).number(5, 1_000);
         Message sandbox = new Message()
                 .message(1, new Message().text(1, name).text(2, name).text(3, "bench"))
+                .text(2, name)
                 .text(3, Path.of("logs").toAbsolutePath().toString())
-                .message(
-                        8,
-                        new Message()
-                                .text(1, System.getenv("TEST_CGROUP"))
-                                .message(2, new Message().message(9, new Message())));
+                .message(4, resolver)
+                .message(8, new Message().text(1, System.getenv("TEST_CGROUP")).message(2, security.ofSandbox()));
         long start = System.nanoTime();
         String id = cri.runSandbox(sandbox, "");
         cri.address(id);
+        Cri.Image image = cri.image(IMAGE).orElseThrow();
+        Message settings = security.of(pod.getSpec().getContainers().getFirst(), image, "");
         Message container = new Message()
                 .message(1, new Message().text(1, "c"))
-                .message(2, new Message().text(1, cri.image(IMAGE).orElseThrow().id()))
+                .message(2, new Message().text(1, image.id()))
                 .messages(7, mounts)
-                .text(11, name + ".log");
+                .text(11, name + ".log")
+                .message(15, new Message().message(1, resources).message(2, settings));
         String started = cri.createContainer(id, container, sandbox);
         cri.startContainer(started);
         var _ = cri.container(started).orElseThrow();
