@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
@@ -155,6 +156,11 @@ public final class WatchStream {
         private volatile boolean bookmarkDue;
         private boolean last;
 
+        private final SendRate rate = new SendRate(System.nanoTime());
+
+        /** Whether the last batch was full: waiting would then only slow the stream down. */
+        private boolean backlog;
+
         Running(Subscriber<? super byte[]> subscriber, int batch) {
             this.subscriber = subscriber;
             this.batch = batch;
@@ -212,15 +218,11 @@ public final class WatchStream {
                 fail(Statuses.refusal(e));
                 return;
             }
-            timers.add(Schedulers.parallel()
-                    .schedule(this::timeOut, timeout.toMillis(), java.util.concurrent.TimeUnit.MILLISECONDS));
+            timers.add(Schedulers.parallel().schedule(this::timeOut, timeout.toMillis(), TimeUnit.MILLISECONDS));
             if (bookmarks) {
                 timers.add(Schedulers.parallel()
                         .schedulePeriodically(
-                                this::bookmark,
-                                BOOKMARKS.toMillis(),
-                                BOOKMARKS.toMillis(),
-                                java.util.concurrent.TimeUnit.MILLISECONDS));
+                                this::bookmark, BOOKMARKS.toMillis(), BOOKMARKS.toMillis(), TimeUnit.MILLISECONDS));
             }
             goOn();
             if (cancelled) {
@@ -262,8 +264,15 @@ public final class WatchStream {
 
         /** Called by whoever writes or has taken something, who must not be held up: the sending is left to another thread. */
         private void wake() {
-            if (working.getAndIncrement() == 0) {
-                (served.current().waits() ? WAITERS : SENDERS).execute(this::goOn);
+            if (working.getAndIncrement() != 0) {
+                return;
+            }
+            Executor sender = served.current().waits() ? WAITERS : SENDERS;
+            long wait = backlog ? 0 : rate.take(System.nanoTime());
+            if (wait == 0) {
+                sender.execute(this::goOn);
+            } else {
+                var _ = Schedulers.parallel().schedule(() -> sender.execute(this::goOn), wait, TimeUnit.NANOSECONDS);
             }
         }
 
@@ -282,6 +291,7 @@ public final class WatchStream {
                     break;
                 }
                 requested.decrementAndGet();
+                backlog = next.length >= batch;
                 subscriber.onNext(next);
             }
             if (!cancelled && isDone()) {
@@ -311,7 +321,7 @@ public final class WatchStream {
             if (second == null) {
                 return first;
             }
-            ByteArrayOutputStream all = new ByteArrayOutputStream(BATCH);
+            ByteArrayOutputStream all = new ByteArrayOutputStream(2 * (first.length + second.length));
             all.writeBytes(first);
             for (byte[] next = second; next != null; next = all.size() < batch ? nextFrame() : null) {
                 all.writeBytes(next);
