@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpHandler;
 import io.davit.apiserver.webhook.HttpWebhooks;
 import io.davit.apiserver.webhook.WebhookUsers;
 import io.davit.model.json.Json;
@@ -13,6 +14,8 @@ import io.davit.registry.resource.Catalog;
 import io.davit.registry.webhook.WebhookEndpoint;
 import io.davit.registry.webhook.WebhookFailure;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
@@ -37,9 +40,7 @@ class WebhookCallsTest {
                 Map.of("*", new WebhookUsers.User(ofClients.client("davit", List.of()), "Bearer secret")));
         try (TlsServer webhook = new TlsServer("127.0.0.1", List.of(ofClients.authority()), this::answer);
                 HttpWebhooks webhooks = new HttpWebhooks(Map.of("ValidatingAdmissionWebhook", users))) {
-            String trusted =
-                    Base64.getEncoder().encodeToString(webhook.authorityPem().getBytes(StandardCharsets.US_ASCII));
-            WebhookEndpoint endpoint = new WebhookEndpoint(webhook.url(), null, trusted);
+            WebhookEndpoint endpoint = endpoint(webhook);
 
             for (int call = 0; call < CALLS; call++) {
                 assertThat(webhooks.client(new Catalog(), "ValidatingAdmissionWebhook")
@@ -48,13 +49,62 @@ class WebhookCallsTest {
             }
 
             assertThat(shown).containsOnly("Bearer secret");
-            assertThat(ports.stream().distinct())
-                    .as("connections: a call may begin before the one of the last call is free")
-                    .hasSizeLessThan(CALLS / 2);
+            assertThat(ports.stream().distinct()).hasSize(1);
             assertThatExceptionOfType(WebhookFailure.class)
                     .as("other calls are nobody's")
                     .isThrownBy(() -> webhooks.client(new Catalog(), "").call(endpoint, Json.object(), PATIENCE));
         }
+    }
+
+    @Test
+    void goOnWhenAKeptConnectionWasClosed() throws IOException {
+        HttpHandler onlyOnce = exchange -> {
+            if (ports.contains(exchange.getRemoteAddress().getPort())) {
+                exchange.close();
+            } else {
+                answer(exchange);
+            }
+        };
+        try (TlsServer webhook = new TlsServer("127.0.0.1", List.of(), onlyOnce);
+                HttpWebhooks webhooks = new HttpWebhooks(Map.of())) {
+            for (int call = 0; call < 3; call++) {
+                assertThat(webhooks.client(new Catalog(), "").call(endpoint(webhook), Json.object(), PATIENCE))
+                        .hasToString("{}");
+            }
+        }
+    }
+
+    @Test
+    void endInTimeWithoutAHandshake() throws IOException {
+        try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            assertTimesOut(new WebhookEndpoint("https://127.0.0.1:" + silent.getLocalPort(), null, ""));
+        }
+    }
+
+    @Test
+    void endInTimeWithHalfAnAnswer() throws IOException {
+        HttpHandler half = exchange -> {
+            exchange.sendResponseHeaders(200, 2);
+            exchange.getResponseBody().write('{');
+            exchange.getResponseBody().flush();
+        };
+        try (TlsServer webhook = new TlsServer("127.0.0.1", List.of(), half)) {
+            assertTimesOut(endpoint(webhook));
+        }
+    }
+
+    private static void assertTimesOut(WebhookEndpoint endpoint) {
+        try (HttpWebhooks webhooks = new HttpWebhooks(Map.of())) {
+            assertThatExceptionOfType(WebhookFailure.class)
+                    .isThrownBy(() ->
+                            webhooks.client(new Catalog(), "").call(endpoint, Json.object(), Duration.ofSeconds(1)))
+                    .withMessageContaining("context deadline exceeded");
+        }
+    }
+
+    private static WebhookEndpoint endpoint(TlsServer webhook) {
+        byte[] trusted = webhook.authorityPem().getBytes(StandardCharsets.US_ASCII);
+        return new WebhookEndpoint(webhook.url(), null, Base64.getEncoder().encodeToString(trusted));
     }
 
     private void answer(HttpExchange exchange) throws IOException {

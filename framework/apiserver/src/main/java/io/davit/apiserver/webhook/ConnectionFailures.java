@@ -5,6 +5,7 @@ import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.security.cert.CertificateException;
 import java.util.concurrent.TimeoutException;
+import org.apache.hc.core5.http.NoHttpResponseException;
 
 /** Why another server could not be reached, in the words of Go's clients. */
 public final class ConnectionFailures {
@@ -23,6 +24,9 @@ public final class ConnectionFailures {
                 }
                 case ConnectException e -> {
                     return "dial tcp " + where + ": connect: connection refused";
+                }
+                case NoHttpResponseException e -> {
+                    return "EOF";
                 }
                 case CertificateException e -> {
                     return "tls: failed to verify certificate: x509: " + untrusted(e);

@@ -1,9 +1,7 @@
 package io.davit.apiserver.webhook;
 
 import io.davit.apiserver.tracing.Span;
-import io.davit.model.error.ApiException;
 import io.davit.model.json.Json;
-import io.davit.model.json.Unicode;
 import io.davit.model.text.UnreadableException;
 import io.davit.model.text.Url;
 import io.davit.registry.resource.Catalog;
@@ -11,26 +9,20 @@ import io.davit.registry.webhook.WebhookClient;
 import io.davit.registry.webhook.WebhookEndpoint;
 import io.davit.registry.webhook.WebhookFailure;
 import io.davit.registry.webhook.Webhooks;
-import io.netty.buffer.Unpooled;
-import io.netty.handler.codec.http.HttpHeaderNames;
-import io.netty.handler.codec.http.HttpHeaders;
-import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.concurrent.TimeoutException;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
-import org.jspecify.annotations.Nullable;
+import org.apache.hc.core5.http.ClassicHttpRequest;
+import org.apache.hc.core5.http.HttpHeaders;
+import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
+import org.apache.hc.core5.http.message.BasicClassicHttpRequest;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import reactor.core.Exceptions;
-import reactor.core.publisher.Mono;
-import reactor.netty.ByteBufFlux;
-import reactor.netty.http.client.HttpClient;
-import reactor.netty.http.client.HttpClientResponse;
-import reactor.netty.resources.ConnectionProvider;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -41,29 +33,24 @@ public final class HttpWebhooks implements Webhooks, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(HttpWebhooks.class);
 
-    private static final int MAX_ANSWER = 64 << 20;
     private static final int MAX_CLIENTS = 200;
     private static final int HTTPS = 443;
     private static final int LAST_PORT = 65_535;
     private static final Pattern PORT = Pattern.compile("0*[0-9]{1,5}");
 
-    private final ConnectionProvider connections = ConnectionProvider.builder("webhooks")
-            .maxConnections(64)
-            .pendingAcquireMaxCount(-1)
-            .maxIdleTime(Duration.ofSeconds(60))
-            .build();
-
+    private final KeptConnections connections = new KeptConnections();
     private final Map<String, WebhookUsers> users;
 
-    /** What was called last, by where, whom it trusts and who it is. */
-    private final Map<Called, HttpClient> clients = new LinkedHashMap<>(16, 0.75f, true) {
+    /** Of what was called last. */
+    private final Map<Identities, SSLContext> contexts = new LinkedHashMap<>(16, 0.75f, true) {
         @Override
-        protected boolean removeEldestEntry(Map.Entry<Called, HttpClient> eldest) {
+        protected boolean removeEldestEntry(Map.Entry<Identities, SSLContext> eldest) {
             return size() > MAX_CLIENTS;
         }
     };
 
-    private record Called(WebhookEndpoint endpoint, WebhookUsers.User user) {}
+    /** Whom a call trusts, and who makes it. */
+    private record Identities(String caBundle, WebhookUsers.User user) {}
 
     /** @param users who the server is to webhooks, by the name of the admission plugin that calls them */
     public HttpWebhooks(Map<String, WebhookUsers> users) {
@@ -79,7 +66,7 @@ public final class HttpWebhooks implements Webhooks, AutoCloseable {
 
     @Override
     public void close() {
-        connections.dispose();
+        connections.close();
     }
 
     private ObjectNode call(
@@ -98,44 +85,42 @@ public final class HttpWebhooks implements Webhooks, AutoCloseable {
         } catch (WebhookFailure e) {
             throw new WebhookFailure(shown(place, timeout) + e.message());
         }
+        WebhookUsers.User user = known.of(place.host(), place.port());
         Span span = Span.current().call("POST " + place.url());
-        Answer answer = null;
+        int code = 0;
         try {
-            Called called = new Called(endpoint, known.of(place.host(), place.port()));
-            answer = send(client(called, place), place, address, Json.bytes(review), timeout, span)
-                    .block();
-        } catch (WebhookFailure e) {
-            throw e;
-        } catch (RuntimeException e) {
-            String why = ConnectionFailures.describe(Exceptions.unwrap(e), address);
+            ClassicHttpRequest request = request(place, user, Json.bytes(review), timeout);
+            span.handOn(request::addHeader);
+            SSLContext tls = context(new Identities(endpoint.caBundle(), user));
+            WebhookAnswer answer =
+                    connections.send(new HttpsConnection.Route(address, place.host(), tls), request, timeout);
+            code = answer.code();
+            return answer.json();
+        } catch (IOException | TimeoutException e) {
+            String why = ConnectionFailures.describe(e, address);
             LOG.warn("webhook failed url={} reason={}", place.url(), why);
             throw new WebhookFailure(shown(place, timeout) + why);
         } finally {
-            span.end(answer == null ? 0 : answer.code());
+            span.end(code);
         }
-        if (answer == null) {
-            throw new WebhookFailure(shown(place, timeout) + "EOF");
-        }
-        return answer.json();
     }
 
     private static String shown(Place place, Duration timeout) {
         return "Post " + Json.quote(place.url() + limit(timeout)) + ": ";
     }
 
-    private static Mono<Answer> send(
-            HttpClient client, Place place, InetSocketAddress address, byte[] body, Duration timeout, Span span) {
-        return client.remoteAddress(() -> address)
-                .post()
-                .uri(place.path() + limit(timeout))
-                // as one buffer it leaves together with the head, in one record; the webhook wakes up once
-                .send((request, outbound) -> {
-                    span.handOn(request::header);
-                    return outbound.send(Mono.fromSupplier(() -> Unpooled.wrappedBuffer(body)));
-                })
-                .response((response, content) -> read(response, content))
-                .single()
-                .timeout(timeout);
+    private static ClassicHttpRequest request(Place place, WebhookUsers.User user, byte[] review, Duration timeout) {
+        ClassicHttpRequest request = new BasicClassicHttpRequest("POST", null, null, place.path() + limit(timeout));
+        request.addHeader(HttpHeaders.HOST, place.authority());
+        request.addHeader(HttpHeaders.USER_AGENT, "kube-apiserver-admission");
+        request.addHeader(HttpHeaders.ACCEPT, "application/json, */*");
+        request.addHeader(HttpHeaders.CONTENT_TYPE, "application/json");
+        request.addHeader(HttpHeaders.CONTENT_LENGTH, review.length);
+        if (!user.authorization().isEmpty()) {
+            request.addHeader(HttpHeaders.AUTHORIZATION, user.authorization());
+        }
+        request.setEntity(new ByteArrayEntity(review, null));
+        return request;
     }
 
     /** In whole seconds: less than one would be none at all. */
@@ -143,42 +128,10 @@ public final class HttpWebhooks implements Webhooks, AutoCloseable {
         return "?timeout=" + Math.max(1, timeout.plusMillis(999).toSeconds()) + "s";
     }
 
-    private static Mono<Answer> read(HttpClientResponse response, ByteBufFlux content) {
-        return content.asByteArray()
-                .reduceWith(ByteArrayOutputStream::new, (all, piece) -> {
-                    if (all.size() + piece.length > MAX_ANSWER) {
-                        throw new WebhookFailure("the answer is larger than " + MAX_ANSWER + " bytes");
-                    }
-                    all.writeBytes(piece);
-                    return all;
-                })
-                .map(all -> new Answer(
-                        response.status().code(),
-                        response.responseHeaders().get(HttpHeaderNames.CONTENT_TYPE, ""),
-                        all.toByteArray()));
-    }
-
-    private HttpClient client(Called called, Place place) {
-        synchronized (clients) {
-            HttpClient known = clients.get(called);
-            if (known == null) {
-                SSLContext tls = Trust.context(
-                        called.endpoint().caBundle(), called.user().certificate());
-                known = ServiceTls.secure(HttpClients.on(connections), tls, place.host())
-                        .headers(headers -> head(headers, called, place));
-                clients.put(called, known);
-            }
-            return known;
-        }
-    }
-
-    private static void head(HttpHeaders headers, Called called, Place place) {
-        headers.set(HttpHeaderNames.HOST, place.authority())
-                .set(HttpHeaderNames.CONTENT_TYPE, "application/json")
-                .set(HttpHeaderNames.ACCEPT, "application/json, */*")
-                .set(HttpHeaderNames.USER_AGENT, "kube-apiserver-admission");
-        if (!called.user().authorization().isEmpty()) {
-            headers.set(HttpHeaderNames.AUTHORIZATION, called.user().authorization());
+    private SSLContext context(Identities of) {
+        synchronized (contexts) {
+            return contexts.computeIfAbsent(
+                    of, any -> Trust.context(of.caBundle(), of.user().certificate()));
         }
     }
 
@@ -212,60 +165,6 @@ public final class HttpWebhooks implements Webhooks, AutoCloseable {
 
         String url() {
             return "https://" + authority + path;
-        }
-    }
-
-    /** An answer as it came. */
-    private record Answer(int code, String contentType, byte[] body) {
-
-        ObjectNode json() {
-            if (code < 200 || code > 206) {
-                throw new WebhookFailure(refusal());
-            }
-            if (body.length == 0) {
-                throw new WebhookFailure(
-                        "0-length response with status code: " + code + " and content type: " + contentType);
-            }
-            try {
-                return Json.parseObject(Unicode.json(body));
-            } catch (ApiException e) {
-                throw new WebhookFailure("couldn't get version/kind; json parse error: " + e.message());
-            }
-        }
-
-        /** As upstream's client tells of codes: a Status speaks for itself. */
-        private String refusal() {
-            // only what says it is text is shown
-            String text = contentType.startsWith("text/") ? new String(body, StandardCharsets.UTF_8).strip() : "";
-            String told = status();
-            if (told != null) {
-                return told;
-            }
-            return switch (code) {
-                case 400 -> "the server rejected our request for an unknown reason";
-                case 401 -> "the server has asked for the client to provide credentials";
-                case 403 -> text.isEmpty() ? "unknown" : text;
-                case 404 -> "the server could not find the requested resource";
-                case 405 -> "the server does not allow this method on the requested resource";
-                case 429 -> "the server has received too many requests and has asked us to try again later";
-                case 503 -> "the server is currently unable to handle the request";
-                default ->
-                    code >= 500
-                            ? "an error on the server (" + Json.quote(text.isEmpty() ? "unknown" : text)
-                                    + ") has prevented the request from succeeding"
-                            : "the server responded with the status code " + code
-                                    + " but did not return more information";
-            };
-        }
-
-        private @Nullable String status() {
-            try {
-                ObjectNode status = Json.parseObject(Unicode.json(body));
-                String message = status.path("message").asString("");
-                return status.path("kind").asString("").equals("Status") && !message.isEmpty() ? message : null;
-            } catch (ApiException e) {
-                return null;
-            }
         }
     }
 }

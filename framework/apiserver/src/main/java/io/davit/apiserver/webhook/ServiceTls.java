@@ -46,11 +46,15 @@ public final class ServiceTls {
     }
 
     private static void identify(SslHandler handler, String host) {
-        SSLParameters parameters = handler.engine().getSSLParameters();
+        handler.engine().setSSLParameters(identifying(handler.engine().getSSLParameters(), host));
+    }
+
+    /** Has the parameters ask for this host, and for a certificate that names it. */
+    static SSLParameters identifying(SSLParameters parameters, String host) {
         parameters.setEndpointIdentificationAlgorithm("HTTPS");
         if (!NetUtil.isValidIpV4Address(host) && !NetUtil.isValidIpV6Address(host)) {
             parameters.setServerNames(List.of(new SNIHostName(host)));
         }
-        handler.engine().setSSLParameters(parameters);
+        return parameters;
     }
 }

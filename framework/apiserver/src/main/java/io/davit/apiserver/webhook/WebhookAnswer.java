@@ -1,0 +1,81 @@
+package io.davit.apiserver.webhook;
+
+import io.davit.model.error.ApiException;
+import io.davit.model.json.Json;
+import io.davit.model.json.Unicode;
+import io.davit.registry.webhook.WebhookFailure;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Objects;
+import org.apache.hc.core5.http.ClassicHttpResponse;
+import org.apache.hc.core5.http.HttpEntity;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
+
+/** A webhook's answer as it came. */
+record WebhookAnswer(int code, String contentType, byte[] body) {
+
+    private static final int LARGEST = 64 << 20;
+
+    /** Reads the body to its end. */
+    static WebhookAnswer read(ClassicHttpResponse response) throws IOException {
+        HttpEntity entity = response.getEntity();
+        if (entity == null) {
+            return new WebhookAnswer(response.getCode(), "", new byte[0]);
+        }
+        byte[] body = entity.getContent().readNBytes(LARGEST + 1);
+        if (body.length > LARGEST) {
+            throw new WebhookFailure("the answer is larger than " + LARGEST + " bytes");
+        }
+        return new WebhookAnswer(response.getCode(), Objects.requireNonNullElse(entity.getContentType(), ""), body);
+    }
+
+    ObjectNode json() {
+        if (code < 200 || code > 206) {
+            throw new WebhookFailure(refusal());
+        }
+        if (body.length == 0) {
+            throw new WebhookFailure(
+                    "0-length response with status code: " + code + " and content type: " + contentType);
+        }
+        try {
+            return Json.parseObject(Unicode.json(body));
+        } catch (ApiException e) {
+            throw new WebhookFailure("couldn't get version/kind; json parse error: " + e.message());
+        }
+    }
+
+    /** As upstream's client tells of codes: a Status speaks for itself. */
+    private String refusal() {
+        // only what says it is text is shown
+        String text = contentType.startsWith("text/") ? new String(body, StandardCharsets.UTF_8).strip() : "";
+        String told = status();
+        if (told != null) {
+            return told;
+        }
+        return switch (code) {
+            case 400 -> "the server rejected our request for an unknown reason";
+            case 401 -> "the server has asked for the client to provide credentials";
+            case 403 -> text.isEmpty() ? "unknown" : text;
+            case 404 -> "the server could not find the requested resource";
+            case 405 -> "the server does not allow this method on the requested resource";
+            case 429 -> "the server has received too many requests and has asked us to try again later";
+            case 503 -> "the server is currently unable to handle the request";
+            default ->
+                code >= 500
+                        ? "an error on the server (" + Json.quote(text.isEmpty() ? "unknown" : text)
+                                + ") has prevented the request from succeeding"
+                        : "the server responded with the status code " + code + " but did not return more information";
+        };
+    }
+
+    private @Nullable String status() {
+        try {
+            ObjectNode status = Json.parseObject(Unicode.json(body));
+            String message = status.path("message").asString("");
+            return status.path("kind").asString("").equals("Status") && !message.isEmpty() ? message : null;
+        } catch (ApiException e) {
+            return null;
+        }
+    }
+}
