@@ -87,11 +87,11 @@ final class SecuredServer implements AutoCloseable {
     }
 
     /** The administrator's creates. */
-    Measured creates(BenchOptions options, String namespace, int clients) {
+    Measured creates(Duration time, String namespace, int clients) {
         return Load.run(
                 process.usage(),
                 clients,
-                turn(options),
+                time,
                 client -> Mono.defer(() -> administrator.create(
                         NAMESPACE + namespace + MAPS, Payload.configMap("made-" + made.getAndIncrement()))));
     }

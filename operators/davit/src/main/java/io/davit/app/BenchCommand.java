@@ -1,5 +1,6 @@
 package io.davit.app;
 
+import io.davit.bench.AdmissionBench;
 import io.davit.bench.Bench;
 import io.davit.bench.BenchOptions;
 import io.davit.bench.RawServer;
@@ -84,7 +85,8 @@ final class BenchCommand implements Callable<Integer> {
 
     @Option(
             names = "--short",
-            description = "A minute or two, without security, autoscalers and controllers; figures vary more.")
+            description =
+                    "A minute or two, without security, admission, autoscalers and controllers; figures vary more.")
     private boolean brief;
 
     @Option(
@@ -104,7 +106,7 @@ final class BenchCommand implements Callable<Integer> {
             paramLabel = "PARTS",
             split = ",",
             description =
-                    "Measures only these: server, security, store, operators, webhooks, scheduler, autoscalers, workloads, controllers.")
+                    "Measures only these: server, security, admission, store, operators, webhooks, scheduler, autoscalers, workloads, controllers.")
     private @Nullable List<Part> only;
 
     @Option(
@@ -124,6 +126,7 @@ final class BenchCommand implements Callable<Integer> {
     private enum Part {
         SERVER,
         SECURITY,
+        ADMISSION,
         STORE,
         OPERATORS,
         WEBHOOKS,
@@ -133,7 +136,7 @@ final class BenchCommand implements Callable<Integer> {
         CONTROLLERS;
 
         /** These take minutes even at a small scale. */
-        static final Set<Part> LONG = Set.of(SECURITY, AUTOSCALERS, CONTROLLERS);
+        static final Set<Part> LONG = Set.of(SECURITY, ADMISSION, AUTOSCALERS, CONTROLLERS);
     }
 
     @Override
@@ -156,6 +159,7 @@ final class BenchCommand implements Callable<Integer> {
         return switch (part) {
             case SERVER -> measureServer(progress);
             case SECURITY -> "what security costs\n" + SecurityBench.run(options(), progress);
+            case ADMISSION -> AdmissionBench.run(options(), progress);
             case STORE -> "durable creates of the store alone\n" + storeAlone();
             case OPERATORS -> measureOperators(progress);
             case WEBHOOKS -> "webhooks\n" + WebhookBench.run(turn, progress);
