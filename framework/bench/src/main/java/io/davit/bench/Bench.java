@@ -77,6 +77,7 @@ public final class Bench {
                         raw.address(), "raw", read(directory.resolve("raw.crt")), CONNECTIONS, raw.usage())) {
             firstAnswer(rawTarget, "/bytes/2", raw, beside, Figure.READY_NEW);
             copy(beside, Figure.READY_NEW, Figure.READY);
+            warmUpClient(raw, rawTarget);
             measureDavit(raw, rawTarget, Samples.of(custom));
             if (other != null) {
                 progress.println("peer at " + other.address());
@@ -85,6 +86,17 @@ public final class Bench {
         }
         String kinds = custom ? "the peer has no ConfigMaps: both servers got custom resources\n" : "";
         return machine + kinds + Table.of(davit, beside, peer) + peerProblem;
+    }
+
+    /** Otherwise the first server would share the machine with a client that is still being compiled, and the others would not. */
+    private void warmUpClient(ServerProcess raw, Target target) {
+        progress.println("warming up the client");
+        byte[] object = Payload.configMap("object-0000000");
+        Load.run(
+                raw.usage(),
+                CLIENTS,
+                options.slice().multipliedBy(3),
+                client -> client % 2 == 0 ? target.get("/bytes/" + object.length) : target.create("/echo", object));
     }
 
     private static boolean hasConfigMaps(BenchOptions.Peer peer) {
@@ -218,6 +230,7 @@ public final class Bench {
         besideItself(Figure.GET_FULL_RATE, Figure.GET_RATE);
         besideItself(Figure.GET_FULL_CPU, Figure.GET_CPU);
         besideItself(Figure.CREATE_FULL_16, Figure.CREATE_16);
+        besideItself(Figure.CREATE_FULL_1, Figure.CREATE_1);
         besideItself(Figure.CREATE_FULL_CPU, Figure.CREATE_CPU);
         besideItself(Figure.WATCH_FULL_CPU, Figure.WATCH_EMPTY_CPU);
         besideItself(Figure.APPLY_16, Figure.UPDATE_16);

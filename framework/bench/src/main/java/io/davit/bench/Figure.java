@@ -31,6 +31,7 @@ enum Figure {
     GET_FULL_CPU("  per server-CPU-second", "/s", "when empty"),
     CREATE_FULL_16("create, 16 clients, when full", "/s", "when empty"),
     CREATE_FULL_CPU("  per server-CPU-second", "/s", "when empty"),
+    CREATE_FULL_1("create, 1 client, when full", "/s", "when empty"),
     WATCH_EMPTY_CPU("watch, 100 connections: per delivery", "µs", "raw server"),
     WATCH_FULL_CPU("  when full", "µs", "when empty"),
     CREATE_UNRULED("create of a custom resource, 16 clients", "/s", ""),

@@ -214,6 +214,10 @@ final class Suite {
         Measured create = Load.run(target.usage(), CLIENTS, options.slice(), client -> createNext());
         figures.put(Figure.CREATE_FULL_16, create.perSecond());
         putKnown(Figure.CREATE_FULL_CPU, create.perCpuSecond());
+        figures.put(
+                Figure.CREATE_FULL_1,
+                Load.run(target.usage(), 1, options.slice(), client -> createNext())
+                        .perSecond());
         watch(Figure.WATCH_FULL_CPU);
         say("LIST 500 per page");
         String[] next = new String[LISTERS];
