@@ -15,7 +15,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
-/** A namespace with objects of twenty kinds. Its ConfigMaps have a finalizer, which a client removes as soon as they are being deleted. */
+/** A namespace with objects of twenty kinds, running pods among them. Its ConfigMaps have a finalizer, which a client removes as soon as they are being deleted. */
 final class Crowd {
 
     static final int KINDS = 20;
@@ -42,6 +42,12 @@ final class Crowd {
             object.getMetadata().setName("object-" + number);
             return object;
         });
+        client.pods()
+                .inNamespace(name)
+                .withField("status.phase", "Running")
+                .informOnCondition(running -> !running.isEmpty())
+                .orTimeout(PATIENCE, TimeUnit.MINUTES)
+                .join();
     }
 
     /** @return the seconds until the namespace is gone */
