@@ -1,19 +1,19 @@
 package io.davit.app;
 
-import io.davit.pki.ClientTls;
-import io.davit.pki.HostNames;
-import io.davit.pki.Keyring;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.davit.pki.Pem;
 import io.davit.storage.embedded.NativeLibrary;
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.ConfigBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.http.HttpRequest;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.cert.X509Certificate;
-import java.time.Clock;
+import java.util.Base64;
 import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
@@ -35,6 +35,7 @@ final class TrainCommand implements Callable<Integer> {
 
     private static final String TOKEN = UUID.randomUUID().toString();
     private static final String NAMESPACE = "/api/v1/namespaces/train";
+    private static final String JSON = "application/json";
     private static final String TABLE = "application/json;as=Table;v=v1;g=meta.k8s.io,application/json";
     private static final int ROUNDS = 200;
     private static final long PATIENCE = 20_000_000_000L;
@@ -55,8 +56,8 @@ final class TrainCommand implements Callable<Integer> {
         Path data = directory.resolve("data");
         Path tokens = Files.writeString(directory.resolve("tokens"), TOKEN + ",train,1,system:masters\n");
         try (Launch launch = up("--data", data.toString(), "--port", "0", "--token-auth-file", tokens.toString());
-                HttpClient client = client(data.resolve("pki"))) {
-            serve(client, launch.address());
+                KubernetesClient client = client(launch)) {
+            serve(client);
         } finally {
             try (Stream<Path> files = Files.walk(directory)) {
                 for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
@@ -74,63 +75,68 @@ final class TrainCommand implements Callable<Integer> {
         return up.start().launch();
     }
 
-    private static void serve(HttpClient client, URI server) throws IOException, InterruptedException {
+    private static void serve(KubernetesClient client) throws InterruptedException {
         for (String path :
                 List.of("/healthz", "/version", "/api", "/apis", "/api/v1", "/apis/apps/v1", "/openapi/v3")) {
-            get(client, server, path, "application/json");
+            get(client, path, JSON);
         }
-        send(client, server, "POST", "/api/v1/namespaces", """
+        send(client, "POST", "/api/v1/namespaces", """
                 {"apiVersion":"v1","kind":"Namespace","metadata":{"name":"train"}}""");
         for (int i = 0; i < ROUNDS; i++) {
-            send(client, server, "POST", NAMESPACE + "/configmaps", """
+            send(client, "POST", NAMESPACE + "/configmaps", """
                     {"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"c%d","labels":{"a":"b"}},"data":{"k":"v"}}""".formatted(i));
-            get(client, server, NAMESPACE + "/configmaps/c" + i, "application/json");
+            get(client, NAMESPACE + "/configmaps/c" + i, JSON);
         }
-        send(client, server, "POST", "/apis/apps/v1/namespaces/train/deployments", """
+        send(client, "POST", "/apis/apps/v1/namespaces/train/deployments", """
                 {"apiVersion":"apps/v1","kind":"Deployment","metadata":{"name":"d"},"spec":{"selector":{"matchLabels":{"a":"b"}},\
                 "template":{"metadata":{"labels":{"a":"b"}},"spec":{"containers":[{"name":"c","image":"i"}]}}}}""");
-        awaitPod(client, server);
-        get(client, server, NAMESPACE + "/configmaps?limit=10", "application/json");
-        get(client, server, NAMESPACE + "/configmaps", TABLE);
-        get(client, server, NAMESPACE + "/configmaps?watch=true&timeoutSeconds=1", "application/json");
-        send(client, server, "DELETE", NAMESPACE + "/configmaps/c0", "");
+        awaitPod(client);
+        get(client, NAMESPACE + "/configmaps?limit=10", JSON);
+        get(client, NAMESPACE + "/configmaps", TABLE);
+        get(client, NAMESPACE + "/configmaps?watch=true&timeoutSeconds=1", JSON);
+        send(client, "DELETE", NAMESPACE + "/configmaps/c0", "");
     }
 
     /** Until the Deployment has come alive: then all that takes part has run. */
-    private static void awaitPod(HttpClient client, URI server) throws IOException, InterruptedException {
-        HttpRequest pods = request(server, NAMESPACE + "/pods?fieldSelector=status.phase=Running")
-                .build();
+    private static void awaitPod(KubernetesClient client) throws InterruptedException {
+        String running = NAMESPACE + "/pods?fieldSelector=status.phase=Running";
         long end = System.nanoTime() + PATIENCE;
-        while (!client.send(pods, BodyHandlers.ofString()).body().contains("simulated://") && System.nanoTime() < end) {
+        while (!get(client, running, JSON).contains("simulated://") && System.nanoTime() < end) {
             Thread.sleep(100);
         }
     }
 
-    private static void get(HttpClient client, URI server, String path, String accept)
-            throws IOException, InterruptedException {
-        client.send(request(server, path).header("Accept", accept).build(), BodyHandlers.discarding());
+    private static String get(KubernetesClient client, String path, String accept) {
+        return answer(client, request(client, path).header("Accept", accept));
     }
 
-    private static void send(HttpClient client, URI server, String method, String path, String body)
-            throws IOException, InterruptedException {
-        client.send(
-                request(server, path)
-                        .header("Content-Type", "application/json")
-                        .method(method, BodyPublishers.ofString(body))
-                        .build(),
-                BodyHandlers.discarding());
+    private static void send(KubernetesClient client, String method, String path, String body) {
+        answer(client, request(client, path).method(method, JSON, body));
     }
 
-    private static HttpRequest.Builder request(URI server, String path) {
-        return HttpRequest.newBuilder(server.resolve(path)).header("Authorization", "Bearer " + TOKEN);
+    private static HttpRequest.Builder request(KubernetesClient client, String path) {
+        return client.getHttpClient().newHttpRequestBuilder().uri(client.getMasterUrl() + path.substring(1));
     }
 
-    private static HttpClient client(Path certificates) {
-        X509Certificate authority = Keyring.in(certificates, HostNames.of(List.of()), Clock.systemUTC())
-                .authority();
-        return HttpClient.newBuilder()
-                .version(HttpClient.Version.HTTP_1_1)
-                .sslContext(ClientTls.trusting(List.of(authority), null))
+    private static String answer(KubernetesClient client, HttpRequest.Builder request) {
+        return client.getHttpClient()
+                .sendAsync(request.build(), String.class)
+                .join()
+                .body();
+    }
+
+    /** Of the library that the controllers use: the classes of another one would be in the memory of every server. */
+    private static KubernetesClient client(Launch launch) {
+        String authority =
+                Pem.certificates(List.of(launch.server().options().keyring().authority()));
+        return new KubernetesClientBuilder()
+                .withConfig(new ConfigBuilder(Config.empty())
+                        .withMasterUrl(launch.address().toString())
+                        .withCaCertData(
+                                Base64.getEncoder().encodeToString(authority.getBytes(StandardCharsets.US_ASCII)))
+                        .withOauthToken(TOKEN)
+                        .build())
+                .withKubernetesSerialization(new KubernetesSerialization(new ObjectMapper(), false))
                 .build();
     }
 }

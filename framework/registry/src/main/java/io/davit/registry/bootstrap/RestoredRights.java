@@ -45,10 +45,12 @@ final class RestoredRights {
                 }
             });
         }
-        Rights rights = new Rights(Rule.all(present.path("rules")), "");
-        for (JsonNode rule : expected.path("rules")) {
-            if (!rights.include(Rule.of(rule))) {
-                list(next, "rules").add(rule);
+        if (!present.path("rules").equals(expected.path("rules"))) {
+            Rights rights = new Rights(Rule.all(present.path("rules")), "");
+            for (JsonNode rule : expected.path("rules")) {
+                if (!rights.include(Rule.of(rule))) {
+                    list(next, "rules").add(rule);
+                }
             }
         }
         String namespace = present.path("metadata").path("namespace").asString("");
