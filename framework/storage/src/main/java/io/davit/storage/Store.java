@@ -6,6 +6,7 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,6 +64,16 @@ public interface Store extends AutoCloseable {
      * @throws FutureRevisionException when it is yet to come
      */
     Page list(String prefix, @Nullable String after, int limit, long revision);
+
+    /**
+     * All keys that start with {@code prefix}, at the newest revision. An engine may hand over each entry as it reads it, so that the entries are never in
+     * memory together.
+     *
+     * @param keep makes what is kept of an entry; it may be asked twice about one
+     */
+    default <T> Scan<T> scan(String prefix, Function<Entry, T> keep) {
+        return Scan.of(this, prefix, keep);
+    }
 
     /**
      * Writes the key if its newest revision is {@code expected}.

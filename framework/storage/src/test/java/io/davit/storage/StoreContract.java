@@ -206,6 +206,18 @@ public abstract class StoreContract {
     }
 
     @Test
+    void scansWhatIsThereNow() {
+        put("/x/c", 0, "c1");
+        long a = put("/x/a", 0, "a1");
+        put("/x/a", a, "a2");
+        delete("/x/b", put("/x/b", 0, "b1"));
+        long last = put("/y/a", 0, "other");
+        Scan<String> scan = store.scan("/x/", entry -> new String(entry.value(), UTF_8));
+        assertThat(scan.items()).containsExactly("a2", "c1");
+        assertThat(scan.revision()).isGreaterThanOrEqualTo(last);
+    }
+
+    @Test
     void refusesToReadTheFuture() {
         long next = store.revision() + 1;
         assertThatExceptionOfType(FutureRevisionException.class)

@@ -5,7 +5,7 @@ import io.davit.model.error.ApiException;
 import io.davit.registry.metrics.Metrics;
 import io.davit.storage.Change;
 import io.davit.storage.Entry;
-import io.davit.storage.Page;
+import io.davit.storage.Scan;
 import io.davit.storage.Store;
 import io.davit.storage.StoreException;
 import io.davit.storage.Subscription;
@@ -13,10 +13,8 @@ import io.davit.storage.WatchListener;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
@@ -65,29 +63,12 @@ public final class ObjectCache implements AutoCloseable {
         this.store = store;
         this.prefix = prefix;
         this.history = new StoreHistory(store, prefix);
-        Snapshot all = load(store, prefix);
+        Scan<CachedObject> all = store.scan(prefix, CachedObject::of);
         CacheEvent start = new CacheEvent(all.revision(), "", null, null, System.nanoTime(), 0);
         log = new ChangeLog(start, memory, this::endThoseBehind);
-        state = new State(SortedObjects.of(all.objects()), start, all.revision());
+        state = new State(SortedObjects.of(all.items()), start, all.revision());
         logged = all.revision();
         subscription = store.watch(prefix, all.revision(), new Feed());
-    }
-
-    /** An entry and its cached object each have the bytes. Entries are let go one by one, so that there are never two copies of all. */
-    private static Snapshot load(Store store, String prefix) {
-        Unread unread = Unread.of(store.list(prefix, null, 0, 0));
-        List<CachedObject> objects = new ArrayList<>(unread.entries().size());
-        while (!unread.entries().isEmpty()) {
-            objects.add(CachedObject.of(unread.entries().remove()));
-        }
-        return new Snapshot(objects, unread.revision(), false, 0);
-    }
-
-    private record Unread(Queue<Entry> entries, long revision) {
-
-        static Unread of(Page page) {
-            return new Unread(new ArrayDeque<>(page.entries()), page.revision());
-        }
     }
 
     public static ObjectCache open(Store store, String prefix) {

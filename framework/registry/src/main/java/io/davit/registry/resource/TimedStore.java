@@ -6,8 +6,10 @@ import io.davit.storage.Entry;
 import io.davit.storage.ForwardingStore;
 import io.davit.storage.Outcome;
 import io.davit.storage.Page;
+import io.davit.storage.Scan;
 import io.davit.storage.Store;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -51,6 +53,11 @@ final class TimedStore extends ForwardingStore {
     @Override
     public Page list(String prefix, @Nullable String after, int limit, long revision) {
         return time("list", () -> store.list(prefix, after, limit, revision));
+    }
+
+    @Override
+    public <T> Scan<T> scan(String prefix, Function<Entry, T> keep) {
+        return time("list", () -> store.scan(prefix, keep));
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.davit.storage.Entry;
 import io.davit.storage.FutureRevisionException;
 import io.davit.storage.Outcome;
 import io.davit.storage.Page;
+import io.davit.storage.Scan;
 import io.davit.storage.Store;
 import io.davit.storage.StoreException;
 import io.davit.storage.Subscription;
@@ -17,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
@@ -200,6 +202,12 @@ public final class EmbeddedStore implements Store {
     public Page list(String prefix, @Nullable String after, int limit, long revision) {
         requireOpen();
         return reader.list(prefix, after, limit, revision);
+    }
+
+    @Override
+    public <T> Scan<T> scan(String prefix, Function<Entry, T> keep) {
+        requireOpen();
+        return reader.scan(prefix, keep);
     }
 
     @Override

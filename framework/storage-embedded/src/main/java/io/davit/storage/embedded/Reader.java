@@ -6,11 +6,13 @@ import io.davit.storage.Entry;
 import io.davit.storage.FutureRevisionException;
 import io.davit.storage.KeyOrder;
 import io.davit.storage.Page;
+import io.davit.storage.Scan;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.ReadOptions;
@@ -74,6 +76,14 @@ final class Reader {
         return revision == 0 ? newest(page) : asOf(revision, page);
     }
 
+    <T> Scan<T> scan(String prefix, Function<Entry, T> keep) {
+        return newest(at -> {
+            List<T> items = new ArrayList<>();
+            each(prefix, null, 0, at, entry -> items.add(keep.apply(entry)));
+            return new Scan<>(items, at);
+        });
+    }
+
     /** The newest version of the key that is not newer than {@code at}, whatever the horizon. */
     Optional<Entry> read(String key, long at) {
         byte[] from = Rows.versionKey(key, at);
@@ -123,12 +133,19 @@ final class Reader {
     }
 
     private Page page(String prefix, @Nullable String after, int limit, long at) {
+        List<Entry> entries = new ArrayList<>();
+        long remaining = each(prefix, after, limit, at, entries::add);
+        return new Page(entries, at, remaining > 0, remaining);
+    }
+
+    /** Hands over the entries up to the limit, and returns how many follow. */
+    private long each(String prefix, @Nullable String after, int limit, long at, Consumer<Entry> to) {
         byte[] start = Rows.versionsOf(prefix);
         byte[] from = after != null && KeyOrder.BY_UTF8_BYTES.compare(after, prefix) >= 0
                 ? Rows.pastVersionsOf(after)
                 : start;
         return rocks.iterate(rows -> {
-            List<Entry> entries = new ArrayList<>();
+            int taken = 0;
             long remaining = 0;
             byte[] kind = new byte[1];
             rows.seek(from);
@@ -141,10 +158,11 @@ final class Reader {
                     skip(rows, row, at);
                     continue;
                 }
-                if (limit == 0 || entries.size() < limit) {
+                if (limit == 0 || taken < limit) {
                     Entry entry = Rows.version(row, rows.value()).entry();
                     if (entry != null) {
-                        entries.add(entry);
+                        to.accept(entry);
+                        taken++;
                     }
                 } else {
                     rows.value(ByteBuffer.wrap(kind));
@@ -152,7 +170,7 @@ final class Reader {
                 }
                 skip(rows, row, -1);
             }
-            return new Page(entries, at, remaining > 0, remaining);
+            return remaining;
         });
     }
 
