@@ -4,7 +4,7 @@ import java.time.Duration;
 
 /**
  * Limits how often one watch sends, so that the events of a busy resource leave together. Each sending wakes four threads on its way to the reader,
- * which costs more than the write that caused it. A watch that is usually quiet never waits. For one thread at a time.
+ * which costs nearly a third of the write that caused it. A watch that is usually quiet never waits. For one thread at a time.
  */
 final class SendRate {
 

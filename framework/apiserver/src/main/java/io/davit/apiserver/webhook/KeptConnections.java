@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Sends requests over connections that are used again. The calling thread writes and reads: an event loop would have to be woken for each request, and
- * then wake the caller, which takes longer than a webhook on the same machine.
+ * then wake the caller.
  */
 final class KeptConnections implements AutoCloseable {
 
