@@ -1,6 +1,6 @@
 package io.davit.app;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import io.davit.operator.runtime.api.KubernetesJson;
 import io.davit.pki.Pem;
 import io.davit.storage.embedded.NativeLibrary;
 import io.fabric8.kubernetes.client.Config;
@@ -8,7 +8,6 @@ import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.http.HttpRequest;
-import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -136,7 +135,7 @@ final class TrainCommand implements Callable<Integer> {
                                 Base64.getEncoder().encodeToString(authority.getBytes(StandardCharsets.US_ASCII)))
                         .withOauthToken(TOKEN)
                         .build())
-                .withKubernetesSerialization(new KubernetesSerialization(new ObjectMapper(), false))
+                .withKubernetesSerialization(new KubernetesJson().serialization())
                 .build();
     }
 }
