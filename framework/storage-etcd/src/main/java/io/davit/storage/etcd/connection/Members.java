@@ -5,9 +5,9 @@ import io.davit.storage.UnavailableException;
 import io.davit.storage.UnknownOutcomeException;
 import io.grpc.CallOptions;
 import io.grpc.ChannelCredentials;
+import io.grpc.Grpc;
 import io.grpc.MethodDescriptor;
 import io.grpc.StatusRuntimeException;
-import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.ClientCalls;
 import java.net.URI;
 import java.time.Duration;
@@ -37,9 +37,6 @@ public final class Members implements AutoCloseable {
     private static final Duration SHORTEST_PAUSE = Duration.ofMillis(20);
     private static final Duration LONGEST_PAUSE = Duration.ofMillis(500);
 
-    /** How many bytes may be on their way from one member. */
-    private static final int WINDOW = 8 << 20;
-
     private final List<Member> members;
 
     private volatile int current;
@@ -58,9 +55,7 @@ public final class Members implements AutoCloseable {
         return new Members(urls.stream()
                 .map(url -> new Member(
                         url,
-                        NettyChannelBuilder.forAddress(url.getHost(), url.getPort(), credentials)
-                                // A window that adapts is measured by a ping after nearly every answer.
-                                .flowControlWindow(WINDOW)
+                        Grpc.newChannelBuilderForAddress(url.getHost(), url.getPort(), credentials)
                                 .maxInboundMessageSize(Integer.MAX_VALUE)
                                 // Less than 5 seconds is what etcd takes for an attack.
                                 .keepAliveTime(10, TimeUnit.SECONDS)
