@@ -11,12 +11,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
-import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,11 +57,10 @@ public final class Bench {
      * @throws BenchException when a server does not start, or answers what it should not
      */
     public static String run(BenchOptions options, PrintStream progress) {
-        Path directory = temporaryDirectory();
-        try {
-            return new Bench(options, progress, directory).run();
-        } finally {
-            deleteAll(directory);
+        try (WorkDirectory directory = new WorkDirectory()) {
+            return new Bench(options, progress, directory.path()).run();
+        } catch (IOException e) {
+            throw new BenchException("cannot make or delete a temporary directory: " + e.getMessage(), e);
         }
     }
 
@@ -349,14 +346,6 @@ public final class Bench {
         }
     }
 
-    private static Path temporaryDirectory() {
-        try {
-            return Files.createTempDirectory("davit-bench");
-        } catch (IOException e) {
-            throw new BenchException("cannot make a temporary directory: " + e.getMessage(), e);
-        }
-    }
-
     private static String read(Path file) {
         try {
             return Files.readString(file);
@@ -370,16 +359,6 @@ public final class Bench {
             Files.writeString(file, text);
         } catch (IOException e) {
             throw new BenchException("cannot write " + file + ": " + e.getMessage(), e);
-        }
-    }
-
-    private static void deleteAll(Path directory) {
-        try (Stream<Path> files = Files.walk(directory)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.deleteIfExists(file);
-            }
-        } catch (IOException e) {
-            throw new BenchException("cannot delete " + directory + ": " + e.getMessage(), e);
         }
     }
 }
