@@ -95,7 +95,7 @@ final class FaultRun implements RunningOperators, AutoCloseable {
         return process != null
                 && process.operators().isQuiet()
                 && places().allMatch(place -> isKnown(place, process.proxy()))
-                && process.proxy().isIdle()
+                && process.isIdle()
                 && process.operators().isQuiet();
     }
 

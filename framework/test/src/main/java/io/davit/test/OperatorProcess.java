@@ -1,6 +1,7 @@
 package io.davit.test;
 
 import io.davit.operator.runtime.Operators;
+import io.davit.operator.runtime.cluster.OperatorCluster;
 import io.davit.operator.runtime.api.KubernetesJson;
 import io.davit.test.fault.ApiProxy;
 import io.fabric8.kubernetes.client.Config;
@@ -55,6 +56,12 @@ record OperatorProcess(ConfigurableApplicationContext context, ApiProxy proxy, R
         ConfigurableApplicationContext context = next.start(found.through(proxy));
         return new OperatorProcess(
                 context, proxy, new ApplicationOperators(context.getBean(Operators.class), SharedCluster.get(), null));
+    }
+
+    /** Whether nothing is on its way between the process and the API server. */
+    boolean isIdle() {
+        return proxy.isIdle(
+                context.getBean(Operators.class).clusters().stream().flatMapToLong(OperatorCluster::revisions));
     }
 
     @Override

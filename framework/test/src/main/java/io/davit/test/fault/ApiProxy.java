@@ -16,6 +16,7 @@ import java.net.http.HttpResponse.BodyHandler;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -27,6 +28,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -111,17 +113,25 @@ public final class ApiProxy implements AutoCloseable {
         return token;
     }
 
-    /** Whether the operator has nothing to ask, and nothing is held back that it has to be told. */
-    public boolean isIdle() {
-        return !holdsBack && isStill(MOMENT);
+    /**
+     * Whether the operator has nothing to ask, and nothing is held back that it has to be told.
+     *
+     * @param handled how far each watch of Davit's runtime has come. If the operator has no other watches, and none is behind, no event is on its
+     *     way, however slow the machine is.
+     */
+    public boolean isIdle(LongStream handled) {
+        boolean upToDate = Arrays.equals(handled.sorted().toArray(), watches.revisions());
+        return !holdsBack && isStill(upToDate ? MOMENT : patient(MOMENT));
     }
 
-    /**
-     * Whether the operator has neither asked nor been told anything for this time. That is longer where answers take long, since what a watch
-     * has to tell is then late, too.
-     */
+    /** Whether the operator has neither asked nor been told anything for this time. */
     private boolean isStill(Duration time) {
-        return underway.get() == 0 && System.nanoTime() - last > Math.max(time.toNanos(), 3 * slowness);
+        return underway.get() == 0 && System.nanoTime() - last > time.toNanos();
+    }
+
+    /** Longer where answers take long, since what a watch has to tell is then late, too. */
+    private Duration patient(Duration time) {
+        return Duration.ofNanos(Math.max(time.toNanos(), 3 * slowness));
     }
 
     /** Whether the operator has been told of this version of an object, if it watches all of the kind. */
@@ -231,7 +241,7 @@ public final class ApiProxy implements AutoCloseable {
                 try {
                     do {
                         Thread.sleep(PAUSE.dividedBy(10));
-                    } while (!isStill(PAUSE));
+                    } while (!isStill(patient(PAUSE)));
                 } catch (InterruptedException e) {
                     Thread.currentThread().interrupt();
                 }

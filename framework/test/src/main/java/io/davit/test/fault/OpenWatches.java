@@ -69,12 +69,12 @@ final class OpenWatches {
             String text = "";
             for (int size = events.read(part); size > 0 && mayPass(kind); size = events.read(part)) {
                 onEvent.run();
-                client.write(part, 0, size);
-                client.flush();
                 // A version may begin in one part and end in the next.
                 text = text.substring(Math.max(0, text.length() - LONGEST_VERSION))
                         + new String(part, 0, size, StandardCharsets.ISO_8859_1);
                 tell(watch, text);
+                client.write(part, 0, size);
+                client.flush();
             }
         } catch (IOException e) {
             // One of the two has ended it.
@@ -91,6 +91,11 @@ final class OpenWatches {
         return open.stream()
                 .filter(watch -> watch.kind.equals(kind) && !watch.hasSelector())
                 .allMatch(watch -> watch.told >= revision);
+    }
+
+    /** For each watch, the {@code resourceVersion} of the last thing that it has told; sorted. */
+    synchronized long[] revisions() {
+        return open.stream().mapToLong(watch -> watch.told).sorted().toArray();
     }
 
     private synchronized void tell(Open watch, String events) {

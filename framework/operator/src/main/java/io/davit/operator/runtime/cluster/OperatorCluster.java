@@ -19,6 +19,7 @@ import io.davit.operator.runtime.schedule.Turns;
 import io.davit.operator.runtime.watch.Watches;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.List;
+import java.util.stream.LongStream;
 
 /**
  * All operators of an application in one cluster.
@@ -136,6 +137,11 @@ public final class OperatorCluster implements AutoCloseable {
                 && operators.stream().allMatch(RunningOperator::isQuiet)
                 && plain.isQuiet()
                 && controllers.stream().allMatch(RunningController::isQuiet);
+    }
+
+    /** For each watch, the {@code resourceVersion} up to which the operators have been told of changes. */
+    public LongStream revisions() {
+        return watches.revisions();
     }
 
     public int waiting() {

@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -72,6 +73,14 @@ final class Feed<T extends HasMetadata> implements AutoCloseable {
     long revision(Key key) {
         Reflector<T> reflector = reflector(key);
         return reflector == null ? 0 : RecentWrites.revision(reflector.revision());
+    }
+
+    /** Of the namespaces whose objects have been listed. */
+    LongStream revisions() {
+        return reflectors.values().stream()
+                .map(Reflector::revision)
+                .filter(revision -> !revision.isEmpty())
+                .mapToLong(RecentWrites::revision);
     }
 
     /** Why objects may be out of date. */

@@ -13,6 +13,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
+import java.util.stream.LongStream;
 
 /** The watches of one cluster, one for each scope, however many operators look at it. */
 public final class Watches implements AutoCloseable {
@@ -76,6 +77,11 @@ public final class Watches implements AutoCloseable {
                         e);
             }
         });
+    }
+
+    /** For each watch, the {@code resourceVersion} up to which its changes have been reported. */
+    public LongStream revisions() {
+        return feeds.values().stream().flatMapToLong(Feed::revisions);
     }
 
     @Override
