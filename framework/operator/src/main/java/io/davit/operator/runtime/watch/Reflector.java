@@ -132,7 +132,8 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
         while (!closed) {
             boolean resumes = !revision.isEmpty();
             try {
-                pause(failures);
+                // The first watch that ends early but without an error is taken up again at once.
+                pause(problem == null ? failures - 1 : failures);
                 api.awaitAnswer(lost);
                 if (!resumes) {
                     list();
