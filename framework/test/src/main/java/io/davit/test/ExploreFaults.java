@@ -22,7 +22,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * }</pre>
  *
  * <p>Every run has to end as one without a fault does: with the same objects that operators or the test wrote, and the same state of the beans
- * that the test provides, which stand for the world outside. Each run has a namespace of its own. Names and values that differ between two runs
+ * that the test provides, which stand for the world outside. Each run begins in a new namespace. Names and values that differ between two runs
  * without a fault are left to chance: only their number counts, and that equal ones stay equal. Times, uids, versions and Events do not count.
  *
  * <p>The first fault that makes a difference ends the exploration.

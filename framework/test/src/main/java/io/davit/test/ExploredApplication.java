@@ -41,7 +41,7 @@ record ExploredApplication(
     }
 
     private static ExploredApplication resting(Class<?> test, ConfigurableApplicationContext own) {
-        // Each run has a namespace of its own.
+        // The runs have other namespaces.
         own.getBean(OperatorAccount.class).stay();
         ProvidedBeans outside = ProvidedBeans.of(test, own.getBeanFactory());
         return new ExploredApplication(

@@ -7,14 +7,19 @@ import io.davit.test.fault.PlannedFault;
 import io.davit.test.fault.Write;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
-import java.util.Queue;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.opentest4j.TestAbortedException;
 
-/** The runs of one {@link ExploreFaults} test: two without a fault, which tell how it ends and what is left to chance, then one for each fault. */
+/**
+ * The runs of one {@link ExploreFaults} test: two without a fault, which tell how it ends and what is left to chance, then one for each fault.
+ *
+ * <p>A start takes longer than most runs, so a process that has survived a fault goes on with the next. If that run does not pass, it is repeated
+ * in a new process: what a process remembers of earlier runs never fails a test. After a failure all later runs get a new one.
+ */
 final class FaultExploration {
 
     /** Between the first two runs, so that whatever is made of the time or the date differs. */
@@ -26,11 +31,12 @@ final class FaultExploration {
     private static final String SEED = "davit.faults.seed";
 
     private final List<String> chosen;
-    private final Queue<PlannedFault> faults = new ArrayDeque<>();
+    private final Deque<PlannedFault> faults = new ArrayDeque<>();
     private @Nullable Usual first;
     private @Nullable ExpectedEnding expected;
     private @Nullable PlannedFault present;
     private boolean goesOn = true;
+    private boolean keepsProcesses;
 
     /** How a run without a fault went. */
     private record Usual(List<Write> writes, Ending ending) {
@@ -45,6 +51,7 @@ final class FaultExploration {
     FaultExploration(List<String> chosen) {
         String seed = System.getProperty(SEED);
         this.chosen = seed == null ? chosen : List.of(seed);
+        this.keepsProcesses = this.chosen.isEmpty();
     }
 
     /** Whether the last run ended well, and another one is left. */
@@ -67,9 +74,12 @@ final class FaultExploration {
     }
 
     /** What the test itself has thrown, with the fault that may have led to it. */
-    Throwable thrown(Throwable thrown) {
+    Throwable thrown(Throwable thrown, FaultRun run) {
         if (present == null) {
             return thrown;
+        }
+        if (run.hasInheritedProcess()) {
+            return repeat(thrown);
         }
         if (thrown instanceof TestAbortedException) {
             goesOn = true;
@@ -90,9 +100,26 @@ final class FaultExploration {
         } else if (expected == null) {
             learn(first, Usual.of(run));
         } else {
-            compare(run, expected);
+            try {
+                compare(run, expected);
+            } catch (AssertionError | TestAbortedException e) {
+                if (run.hasInheritedProcess()) {
+                    throw repeat(e);
+                }
+                throw e;
+            }
+        }
+        if (keepsProcesses && !faults.isEmpty()) {
+            run.leaveProcess();
         }
         goesOn = true;
+    }
+
+    private TestAbortedException repeat(Throwable cause) {
+        faults.addFirst(Objects.requireNonNull(present));
+        keepsProcesses &= cause instanceof TestAbortedException;
+        goesOn = true;
+        return new TestAbortedException("is repeated in a new process, since this one has served earlier runs");
     }
 
     private void learn(Usual one, Usual other) {

@@ -95,22 +95,22 @@ final class FaultExtension implements TestTemplateInvocationContextProvider {
         public void interceptBeforeEachMethod(
                 Invocation<@Nullable Void> before, ReflectiveInvocationContext<Method> method, ExtensionContext context)
                 throws Throwable {
-            proceed(before);
+            proceed(before, context);
         }
 
         @Override
         public void interceptTestTemplateMethod(
                 Invocation<@Nullable Void> test, ReflectiveInvocationContext<Method> method, ExtensionContext context)
                 throws Throwable {
-            proceed(test);
+            proceed(test, context);
             exploration.passed(run(context));
         }
 
-        private void proceed(Invocation<@Nullable Void> part) throws Throwable {
+        private void proceed(Invocation<@Nullable Void> part, ExtensionContext context) throws Throwable {
             try {
                 part.proceed();
             } catch (Throwable e) {
-                throw exploration.thrown(e);
+                throw exploration.thrown(e, run(context));
             }
         }
 

@@ -20,7 +20,7 @@ import java.util.Queue;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** One run of an {@link ExploreFaults} test, in a namespace of its own. When the application's process dies, the next one starts. */
+/** One run of an {@link ExploreFaults} test, in a new namespace. When the application's process dies, the next one starts. */
 final class FaultRun implements RunningOperators, AutoCloseable {
 
     /** How the time moves when nothing else will happen: operators look again at what they may have missed. */
@@ -34,18 +34,23 @@ final class FaultRun implements RunningOperators, AutoCloseable {
     private final UnchangedObjects objects;
     private final Surroundings surroundings;
     private final Ending before;
+    private final boolean inherited;
     private final long deadline;
     private final Queue<Duration> leaps = new ArrayDeque<>(LEAPS);
     private final List<OperatorProcess> dead = new ArrayList<>();
     private @Nullable OperatorProcess alive;
     private @Nullable RuntimeException failure;
+    private boolean leavesProcess;
     private boolean over;
 
-    /** Starts the application, and returns when its operators are ready. */
+    /** Starts the application unless the last run has left its process, and returns when the operators are ready. */
     FaultRun(ExploredApplication application, FaultPlan plan) {
         this.application = application;
         this.plan = plan;
-        this.namespace = TestNamespace.nameFor(application.test());
+        OperatorProcess left = application.processes().takeLeft();
+        this.alive = left;
+        this.inherited = left != null;
+        this.namespace = left != null ? left.namespace() : TestNamespace.nameFor(application.test());
         this.run = application.run(this);
         this.objects = new UnchangedObjects(SharedCluster.get(), run.objects());
         this.deadline = System.nanoTime() + 2 * application.timeout().toNanos();
@@ -56,8 +61,13 @@ final class FaultRun implements RunningOperators, AutoCloseable {
         application.rights().requests().alsoIn(namespace);
         application.cluster().enter(new LiveCluster(run, namespace));
         try {
+            if (left != null) {
+                left.proxy().follow(plan, this::died);
+            }
             TestNamespace.create(namespace, run.objects().client());
-            start();
+            if (left == null) {
+                start();
+            }
             new Waits(run).untilQuiet(1);
         } catch (RuntimeException | AssertionError e) {
             close();
@@ -67,6 +77,16 @@ final class FaultRun implements RunningOperators, AutoCloseable {
 
     FaultPlan plan() {
         return plan;
+    }
+
+    /** Whether the run began with the process of an earlier one, which may remember something of it. */
+    boolean hasInheritedProcess() {
+        return inherited;
+    }
+
+    /** Has the process go on in the next run, where the cluster can empty a namespace at once. */
+    void leaveProcess() {
+        leavesProcess = application.isAlone();
     }
 
     /** What is there once the operators have nothing more to do. */
@@ -163,8 +183,29 @@ final class FaultRun implements RunningOperators, AutoCloseable {
         application.cluster().leave();
         try {
             application.own().getBean(TestNamespace.class).keep(new CleanUp(run, namespace).run());
+            if (leavesProcess && comesToRest()) {
+                // A write that was under way may have outlived the namespace.
+                SharedCluster.get().discard(namespace);
+                handOver();
+            }
         } finally {
             end();
+        }
+    }
+
+    private boolean comesToRest() {
+        try {
+            new Waits(run).untilQuiet(1);
+            return true;
+        } catch (AssertionError e) {
+            return false;
+        }
+    }
+
+    private synchronized void handOver() {
+        if (alive != null) {
+            application.processes().leave(alive);
+            alive = null;
         }
     }
 
@@ -180,7 +221,7 @@ final class FaultRun implements RunningOperators, AutoCloseable {
         ApiProxy proxy = new ApiProxy(application.server(), namespace, plan, this::died);
         OperatorProcess started;
         try {
-            started = OperatorProcess.start(application.processes().take(), surroundings, proxy);
+            started = OperatorProcess.start(application.processes().takeNew(), surroundings, proxy);
         } catch (RuntimeException e) {
             boolean died = proxy.isDead();
             proxy.close();

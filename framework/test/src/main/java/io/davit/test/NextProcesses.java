@@ -1,10 +1,12 @@
 package io.davit.test;
 
 import java.util.ArrayDeque;
+import java.util.Optional;
 import java.util.Queue;
+import org.jspecify.annotations.Nullable;
 import org.springframework.test.context.MergedContextConfiguration;
 
-/** Keeps processes of an application prepared: one for the next run, and one for a restart in that run. */
+/** The processes that runs can take: one that an earlier run has left, and new ones that are prepared for a start and a restart. */
 final class NextProcesses implements AutoCloseable {
 
     private static final int AHEAD = 2;
@@ -12,6 +14,7 @@ final class NextProcesses implements AutoCloseable {
     private final MergedContextConfiguration application;
     private final KnownClassFiles classFiles;
     private final Queue<NextProcess> prepared = new ArrayDeque<>();
+    private @Nullable OperatorProcess left;
     private boolean closed;
 
     NextProcesses(MergedContextConfiguration application) {
@@ -19,7 +22,19 @@ final class NextProcesses implements AutoCloseable {
         this.classFiles = new KnownClassFiles(application.getTestClass().getClassLoader());
     }
 
-    synchronized NextProcess take() {
+    /** Keeps a running process for the next run. */
+    synchronized void leave(OperatorProcess process) {
+        left = process;
+    }
+
+    /** The process that the last run has left, or null. */
+    synchronized @Nullable OperatorProcess takeLeft() {
+        OperatorProcess process = left;
+        left = null;
+        return process;
+    }
+
+    synchronized NextProcess takeNew() {
         NextProcess next = prepared.isEmpty() ? NextProcess.prepare(application, classFiles) : prepared.remove();
         while (!closed && prepared.size() < AHEAD) {
             prepared.add(NextProcess.prepare(application, classFiles));
@@ -30,6 +45,7 @@ final class NextProcesses implements AutoCloseable {
     @Override
     public synchronized void close() {
         closed = true;
+        Optional.ofNullable(takeLeft()).ifPresent(OperatorProcess::close);
         prepared.forEach(NextProcess::discard);
         prepared.clear();
     }

@@ -1,8 +1,8 @@
 package io.davit.test;
 
 import io.davit.operator.runtime.Operators;
-import io.davit.operator.runtime.cluster.OperatorCluster;
 import io.davit.operator.runtime.api.KubernetesJson;
+import io.davit.operator.runtime.cluster.OperatorCluster;
 import io.davit.test.fault.ApiProxy;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
@@ -13,9 +13,11 @@ import org.springframework.context.ConfigurableApplicationContext;
 /**
  * A process of the application that may die: an application context of its own, and its way to the API server.
  *
+ * @param namespace where its operators work
  * @param operators those of the context
  */
-record OperatorProcess(ConfigurableApplicationContext context, ApiProxy proxy, RunningOperators operators)
+record OperatorProcess(
+        ConfigurableApplicationContext context, String namespace, ApiProxy proxy, RunningOperators operators)
         implements AutoCloseable {
 
     /**
@@ -55,7 +57,10 @@ record OperatorProcess(ConfigurableApplicationContext context, ApiProxy proxy, R
     static OperatorProcess start(NextProcess next, Surroundings found, ApiProxy proxy) {
         ConfigurableApplicationContext context = next.start(found.through(proxy));
         return new OperatorProcess(
-                context, proxy, new ApplicationOperators(context.getBean(Operators.class), SharedCluster.get(), null));
+                context,
+                found.namespace(),
+                proxy,
+                new ApplicationOperators(context.getBean(Operators.class), SharedCluster.get(), null));
     }
 
     /** Whether nothing is on its way between the process and the API server. */

@@ -70,12 +70,12 @@ public final class ApiProxy implements AutoCloseable {
 
     private final ApiServer server;
     private final WriteReader reader;
-    private final FaultPlan plan;
-    private final Runnable onDeath;
     private final HttpServer entrance;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final OpenWatches watches = new OpenWatches(this::touch);
     private final AtomicInteger underway = new AtomicInteger();
+    private volatile FaultPlan plan;
+    private volatile Runnable onDeath;
     private volatile long last = System.nanoTime();
     private volatile long slowness;
     private volatile boolean holdsBack;
@@ -101,6 +101,12 @@ public final class ApiProxy implements AutoCloseable {
         entrance.setExecutor(threads);
         entrance.createContext("/", this::handle);
         entrance.start();
+    }
+
+    /** Goes on with another run in the same namespace. Only while the operator is idle. */
+    public void follow(FaultPlan plan, Runnable onDeath) {
+        this.plan = plan;
+        this.onDeath = onDeath;
     }
 
     /** Where the operator finds the API. */

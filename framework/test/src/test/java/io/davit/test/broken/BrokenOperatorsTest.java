@@ -11,11 +11,14 @@ import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.platform.engine.TestExecutionResult;
+import org.junit.platform.engine.TestExecutionResult.Status;
 import org.junit.platform.launcher.LauncherSession;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
@@ -42,19 +45,23 @@ class BrokenOperatorsTest {
 
     /** What the only failure of a test class says. */
     private static String failureOf(Class<?> test) {
-        List<String> failures = new ArrayList<>();
+        List<String> failures = messagesOf(test).getOrDefault(Status.FAILED, List.of());
+        assertThat(failures).hasSize(1);
+        return failures.getFirst();
+    }
+
+    /** Of the runs that did not pass. */
+    private static Map<Status, List<String>> messagesOf(Class<?> test) {
+        Map<Status, List<String>> messages = new EnumMap<>(Status.class);
         session.getLauncher().execute(request().selectors(selectClass(test)).build(), new TestExecutionListener() {
             @Override
             public void executionFinished(TestIdentifier run, TestExecutionResult result) {
-                result.getThrowable().ifPresent(thrown -> {
-                    if (result.getStatus() == TestExecutionResult.Status.FAILED) {
-                        failures.add(thrown.getMessage());
-                    }
-                });
+                result.getThrowable()
+                        .ifPresent(thrown -> messages.computeIfAbsent(result.getStatus(), any -> new ArrayList<>())
+                                .add(thrown.getMessage()));
             }
         });
-        assertThat(failures).hasSize(1);
-        return failures.getFirst();
+        return messages;
     }
 
     private static Order order(TestCluster cluster) {
@@ -189,6 +196,24 @@ class BrokenOperatorsTest {
     void findsAWaitForWhatHasHappened() {
         assertThat(failureOf(Waiting.class))
                 .contains("When the operator dies before 'apply status of Order tea'", "Order tea is not as expected");
+    }
+
+    @OperatorTest(RemembersNames.class)
+    static class Remembering {
+
+        @ExploreFaults
+        void takesTheOrder(TestCluster cluster) {
+            order(cluster);
+        }
+    }
+
+    @Test
+    void doesNotBlameAFaultForWhatAProcessRemembersOfEarlierRuns() {
+        Map<Status, List<String>> messages = messagesOf(Remembering.class);
+
+        assertThat(messages).doesNotContainKey(Status.FAILED);
+        assertThat(messages.get(Status.ABORTED))
+                .containsOnlyOnce("is repeated in a new process, since this one has served earlier runs");
     }
 
     @OperatorTest(ReleasesWithoutRight.class)

@@ -41,13 +41,16 @@ final class Reachability {
         }
     }
 
-    private static boolean answers(Runnable question) {
+    private static boolean answers(Runnable question) throws InterruptedException {
         try {
             question.run();
             return true;
         } catch (KubernetesClientException e) {
             if (e.getCode() > 0 && e.getCode() < 500) {
                 return true;
+            }
+            if (Thread.interrupted()) {
+                throw new InterruptedException();
             }
             LOG.warn("The API server does not answer, and is asked again until it does: {}", e.getMessage());
             return false;

@@ -170,6 +170,7 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
             departure.sweep(key);
         }
         uids.remove(key);
+        pace.forget(key);
         alarms.clear(key);
         backoff.reset(key);
         explanations.remove(key.toString());

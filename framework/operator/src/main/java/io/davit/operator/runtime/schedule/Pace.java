@@ -25,6 +25,11 @@ public final class Pace<K> {
 
     private record Window(Instant start, int count) {}
 
+    /** The key's object is gone: the next one of its name starts anew. */
+    public synchronized void forget(K key) {
+        windows.remove(key);
+    }
+
     /** Counts one more run of the key; if it is one too many, returns when it may run. */
     public synchronized Optional<Instant> tooFast(K key, Instant now) {
         Window window = windows.get(key);
