@@ -12,6 +12,7 @@ import io.davit.operator.runtime.watch.Key;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationRegistry;
 import java.time.Duration;
+import java.time.Instant;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -72,9 +73,12 @@ final class ControllerLoop implements AutoCloseable {
 
     private void reconcile(Key key) {
         try {
+            Duration ahead = clock.ahead();
             Controller.Next next = reconcile.reconcile(key);
             backoff.reset(key);
-            next.after().ifPresentOrElse(time -> alarms.set(key, clock.now().plus(time)), () -> alarms.clear(key));
+            // If a test has moved the clock meanwhile, the controller may have counted from the time before.
+            Instant end = clock.now().minus(clock.ahead().minus(ahead));
+            next.after().ifPresentOrElse(time -> alarms.set(key, end.plus(time)), () -> alarms.clear(key));
         } catch (NotLeadingException e) {
             alarms.set(key, clock.now().plus(SOON));
         } catch (Exception e) {

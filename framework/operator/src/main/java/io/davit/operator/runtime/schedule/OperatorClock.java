@@ -44,6 +44,11 @@ public final class OperatorClock extends Clock {
         listeners.forEach(Runnable::run);
     }
 
+    /** How far it has been moved in all. */
+    public Duration ahead() {
+        return ahead.get();
+    }
+
     void onAdvance(Runnable listener) {
         listeners.add(listener);
     }
