@@ -49,7 +49,7 @@ public final class Formats {
     private static final Pattern TIME =
             Pattern.compile("^[0-9]{2}:[0-9]{2}:[0-9]{2}(.[0-9]+)?(z|[+-][0-9]{2}:[0-9]{2})$");
     /** One label with at most one hyphen, which is its second character; or several labels, the last of letters only. */
-    private static final Pattern HOSTNAME = TextPattern.compile(
+    private static final TextPattern HOSTNAME = new TextPattern(
             "^([\\p{L}\\p{S}0-9]-?[\\p{L}\\p{S}0-9]{0,62}|([\\p{L}\\p{S}0-9](-*[\\p{L}\\p{S}0-9])*\\.)+\\p{L}{2,63})$");
 
     private static final Map<String, Predicate<String>> CHECKS = Map.ofEntries(
@@ -117,7 +117,7 @@ public final class Formats {
     }
 
     private static boolean hostname(String text) {
-        if (length(text) > 255 || !HOSTNAME.matches(text)) {
+        if (length(text) > 255 || !HOSTNAME.foundIn(text)) {
             return false;
         }
         for (String label : text.split("\\.", -1)) {

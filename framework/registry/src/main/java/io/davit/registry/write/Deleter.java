@@ -24,8 +24,8 @@ public final class Deleter {
 
     private static final int RACES = 100;
 
-    /** So many objects of a collection are deleted at the same time: they share the store's commits. */
-    private static final int AT_ONCE = 16;
+    /** So many objects of a collection are deleted at the same time. They share the store's commits; more would keep other clients waiting. */
+    private static final int AT_ONCE = 2;
 
     private final AdmissionChain admission;
     private final Map<GroupResource, Hook> hooks;

@@ -18,8 +18,8 @@ public final class GarbageCollector implements Controller {
 
     static final String NAME = "garbage-collector-controller";
 
-    /** So many objects are seen to at the same time: more would hardly be faster, and other clients of the server would notice. */
-    private static final int AT_ONCE = 8;
+    /** So many objects are seen to at the same time: with more, other clients of a small server would notice. */
+    private static final int AT_ONCE = 2;
 
     private final AllObjects objects;
 

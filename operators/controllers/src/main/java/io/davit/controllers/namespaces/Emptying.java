@@ -18,8 +18,8 @@ import java.util.stream.Gatherers;
 /** Deletes what is in a namespace: first the pods, and when none is left, everything else. */
 final class Emptying {
 
-    /** So many resources are emptied or read at the same time. */
-    private static final int AT_ONCE = 4;
+    /** So many resources are read at the same time. They are emptied one by one, so that other clients don't notice. */
+    private static final int READS = 4;
 
     private final MetadataApi metadata;
     private final String namespace;
@@ -37,7 +37,7 @@ final class Emptying {
 
     /** What the namespace contains, as the server says now. */
     Map<ServerResource, List<ObjectMeta>> read(Collection<ServerResource> resources) {
-        return each(resources, resource -> metadata.list(resource, namespace));
+        return each(resources, READS, resource -> metadata.list(resource, namespace));
     }
 
     /**
@@ -57,7 +57,7 @@ final class Emptying {
     private Map<ServerResource, List<ObjectMeta>> delete(
             Map<ServerResource, List<ObjectMeta>> content, Predicate<ServerResource> which) {
         Set<ServerResource> resources = content.keySet();
-        return each(resources.stream().filter(which).toList(), resource -> {
+        return each(resources.stream().filter(which).toList(), 1, resource -> {
             List<ObjectMeta> objects = content.getOrDefault(resource, List.of());
             if (objects.stream().allMatch(object -> object.getDeletionTimestamp() != null)) {
                 return objects;
@@ -79,10 +79,10 @@ final class Emptying {
 
     /** The objects that an action leaves of each resource; resources without any are left out. */
     private Map<ServerResource, List<ObjectMeta>> each(
-            Collection<ServerResource> resources, Function<ServerResource, List<ObjectMeta>> action) {
+            Collection<ServerResource> resources, int atOnce, Function<ServerResource, List<ObjectMeta>> action) {
         Map<ServerResource, List<ObjectMeta>> left = new HashMap<>();
         resources.stream()
-                .gather(Gatherers.mapConcurrent(AT_ONCE, resource -> Map.entry(resource, attempt(resource, action))))
+                .gather(Gatherers.mapConcurrent(atOnce, resource -> Map.entry(resource, attempt(resource, action))))
                 .filter(each -> !each.getValue().isEmpty())
                 .forEach(each -> left.put(each.getKey(), each.getValue()));
         return left;
