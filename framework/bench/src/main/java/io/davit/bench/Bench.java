@@ -75,13 +75,13 @@ public final class Bench {
             firstAnswer(rawTarget, "/bytes/2", raw, beside, Figure.READY_NEW);
             copy(beside, Figure.READY_NEW, Figure.READY);
             warmUpClient(raw, rawTarget);
-            measureDavit(raw, rawTarget, Samples.of(custom));
+            measureDavit(raw, rawTarget, custom);
             if (other != null) {
                 progress.println("peer at " + other.address());
                 peer = measurePeer(other, Samples.of(custom));
             }
         }
-        String kinds = custom ? "the peer has no ConfigMaps: both servers got custom resources\n" : "";
+        String kinds = custom ? "the peer has no ConfigMaps: both servers got custom resources, and ran no controllers\n" : "";
         return machine + kinds + Table.of(davit, beside, peer) + peerProblem;
     }
 
@@ -116,14 +116,15 @@ public final class Bench {
         return text + (busy > processors / 2.0 ? ": other work disturbs these figures\n" : "\n");
     }
 
-    private void measureDavit(ServerProcess raw, Target rawTarget, Samples samples) {
+    private void measureDavit(ServerProcess raw, Target rawTarget, boolean custom) {
+        Samples samples = Samples.of(custom);
         progress.println("Davit");
         String token = HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong());
         Path tokens = directory.resolve("tokens.csv");
         write(tokens, token + ",bench,bench,\"system:masters\"\n");
         measureRestarts(token);
         measureDefinitions(token);
-        try (ServerProcess server = startMeasured();
+        try (ServerProcess server = startMeasured(custom);
                 Target target = target(server, token)) {
             firstAnswer(target, "/api/v1/namespaces", server, davit, Figure.READY_NEW);
             settle();
@@ -143,7 +144,7 @@ public final class Bench {
             beside.put(Figure.MEMORY_OBJECT, bytesPerObject);
         }
         progress.println("  starting again, with all objects");
-        try (ServerProcess server = startMeasured();
+        try (ServerProcess server = startMeasured(custom);
                 Target target = target(server, token)) {
             target.read(samples.collection()).block(LONG_PATIENCE);
             settle();
@@ -283,11 +284,18 @@ public final class Bench {
         return ServerProcess.start(command, directory.resolve("raw.err"));
     }
 
-    /** The server that gets the load. */
-    private ServerProcess startMeasured() {
+    /**
+     * The server that gets the load.
+     *
+     * @param alone whether without controllers, as a server of custom resources is: they would watch every object that is written
+     */
+    private ServerProcess startMeasured(boolean alone) {
         List<String> command = new ArrayList<>(options.server());
         command.add(1, "-Xlog:gc:file=" + directory.resolve("gc.log") + "::filecount=0");
         command.addAll(options.store());
+        if (alone) {
+            command.addAll(List.of("--controllers=", "--nodes=0"));
+        }
         return startDavit(command, directory.resolve("data"));
     }
 

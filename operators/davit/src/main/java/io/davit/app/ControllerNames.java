@@ -84,7 +84,7 @@ final class ControllerNames {
         Set<String> valid = known.stream().map(Controller::name).collect(Collectors.toSet());
         for (String name : names) {
             String plain = name.startsWith("-") ? name.substring(1) : name;
-            if (!name.equals(ALL) && !valid.contains(plain)) {
+            if (!name.isEmpty() && !name.equals(ALL) && !valid.contains(plain)) {
                 throw new Problem("--controllers: \"%s\" is not in the list of known controllers: %s"
                         .formatted(
                                 plain,

@@ -101,9 +101,10 @@ public final class SecurityFilter implements WebFilter {
 
     /** What others have written counts from the first step on: who is known, and what she may do. */
     private Mono<Void> catchUp(ApiRequest request, WebFilterChain chain) {
+        Scheduler eventLoop = eventLoop(request);
         return Mono.fromFuture(consistentReads.caughtUp(), true)
-                .timeout(request.deadline().left(flows.timeout()), Mono.error(Deadline::exceeded))
-                .publishOn(eventLoop(request))
+                .publishOn(eventLoop)
+                .timeout(request.deadline().left(flows.timeout()), Mono.error(Deadline::exceeded), eventLoop)
                 .then(Mono.just(true))
                 .onErrorResume(failure -> Responses.refuse(request.exchange(), Statuses.refusal(failure))
                         .then(Mono.empty()))
@@ -127,7 +128,7 @@ public final class SecurityFilter implements WebFilter {
     }
 
     private static Scheduler eventLoop(ApiRequest request) {
-        return Schedulers.fromExecutor(
+        return Schedulers.fromExecutorService(
                 ClientConnection.eventLoop(request.exchange().getRequest()));
     }
 

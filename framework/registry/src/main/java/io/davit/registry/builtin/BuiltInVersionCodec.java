@@ -110,7 +110,7 @@ final class BuiltInVersionCodec implements VersionCodec {
 
     @Override
     public ObjectNode answer(ObjectNode working, byte[] stored) {
-        ObjectNode served = workingToServed(working);
+        ObjectNode served = workingToServed(working.deepCopy());
         codec.complete(served);
         if (strategy instanceof HiddenFields hidden) {
             hidden.hide(served);

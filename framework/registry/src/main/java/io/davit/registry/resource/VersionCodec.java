@@ -61,9 +61,9 @@ public interface VersionCodec extends Reading {
 
     ObjectNode workingToServed(ObjectNode working);
 
-    /** What the answer to a write shows of an object that was, or would be, stored: usually its served form. */
+    /** What the answer to a write shows of an object that was, or would be, stored: usually its served form. A new tree. */
     default ObjectNode answer(ObjectNode working, byte[] stored) {
-        return workingToServed(working);
+        return workingToServed(working.deepCopy());
     }
 
     ObjectNode storedToWorking(ObjectNode stored);

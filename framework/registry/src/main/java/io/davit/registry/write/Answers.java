@@ -21,7 +21,7 @@ final class Answers {
 
     /** What was only tried: {@code stored} is what would have been stored. */
     static byte[] unstored(ServedVersion served, ObjectNode working, byte[] stored, String resourceVersion) {
-        return bytes(served.codec().answer(working.deepCopy(), stored), resourceVersion);
+        return bytes(served.codec().answer(working, stored), resourceVersion);
     }
 
     /** An object as it was. */

@@ -224,6 +224,10 @@ public final class EtcdStore implements Store {
             return new Outcome.Stale(kv.first(read.getResponseRange()).orElse(null));
         }
         long revision = answer.getHeader().getRevision();
+        if (expected == 0 && value != null) {
+            // Of a new key everything is known.
+            feed.wrote(new Change(key, revision, new Entry(key, value.clone(), revision, revision), null));
+        }
         if (!reached.await(revision, MOST_WAIT)) {
             feed.expect(revision);
         }

@@ -89,6 +89,17 @@ final class Feed implements AutoCloseable {
         }
     }
 
+    /** Tells of an own write without waiting for etcd to do so, unless other revisions lie before it. */
+    void wrote(Change change) {
+        if (change.revision() == reached.revision() + 1) {
+            synchronized (telling) {
+                if (!closed && change.revision() == reached.revision() + 1) {
+                    sink.told(List.of(change), change.revision());
+                }
+            }
+        }
+    }
+
     private void seeTo(long revision) {
         if (owed.compareAndSet(0, revision)) {
             after(SHORTEST_PAUSE, () -> insist(SHORTEST_PAUSE, System.nanoTime()));
@@ -191,7 +202,10 @@ final class Feed implements AutoCloseable {
         public void told(List<Event> events, long upTo) {
             synchronized (telling) {
                 if (current == this && upTo > reached.revision()) {
-                    sink.told(kv.changes(events), upTo);
+                    List<Event> news = events.stream()
+                            .filter(event -> event.getKv().getModRevision() > reached.revision())
+                            .toList();
+                    sink.told(kv.changes(news), upTo);
                 }
             }
         }
