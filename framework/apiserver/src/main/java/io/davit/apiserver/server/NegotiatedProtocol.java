@@ -4,6 +4,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.netty.util.ReferenceCountUtil;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import org.slf4j.Logger;
@@ -48,9 +49,27 @@ public final class NegotiatedProtocol extends ChannelInboundHandlerAdapter {
         if (reader != null) {
             RequestTarget.addBefore(reader);
         }
+        if (http2 != null) {
+            context.pipeline().addLast(new LostConnection());
+        }
         early.forEach(context::fireChannelRead);
         early.clear();
         context.pipeline().remove(this);
+    }
+
+    /** Clients may leave with a reset, as curl does. For HTTP/2 no other handler takes that, and Netty would log a warning. */
+    private static final class LostConnection extends ChannelInboundHandlerAdapter {
+
+        @Override
+        @SuppressWarnings("FutureReturnValueIgnored") // nobody waits for the end
+        public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+            if (cause instanceof IOException) {
+                LOG.debug("a connection was lost client={}", context.channel().remoteAddress(), cause);
+                context.close();
+            } else {
+                context.fireExceptionCaught(cause);
+            }
+        }
     }
 
     @Override
