@@ -140,6 +140,11 @@ public final class ResourceDefinition {
         return from.schema.get();
     }
 
+    /** The same with all descriptions, for documents. It may be read anew at each call. */
+    public Schema describedSchema() {
+        return from.describedSchema == null ? schema() : from.describedSchema.get();
+    }
+
     /** Whether it comes from a CustomResourceDefinition. */
     public boolean custom() {
         return from.custom;
@@ -176,6 +181,7 @@ public final class ResourceDefinition {
         private MetadataChecks metadataChecks = MetadataChecks.USUAL;
         private GroupVersionKind hashedAs;
         private Supplier<Schema> schema = () -> Schema.builder().build();
+        private @Nullable Supplier<Schema> describedSchema;
         private boolean custom;
         private String deprecationWarning = "";
 
@@ -264,6 +270,12 @@ public final class ResourceDefinition {
 
         public Builder schema(Supplier<Schema> value) {
             schema = value;
+            return this;
+        }
+
+        /** Only where {@link #schema} lacks descriptions. */
+        public Builder describedSchema(Supplier<Schema> value) {
+            describedSchema = value;
             return this;
         }
 

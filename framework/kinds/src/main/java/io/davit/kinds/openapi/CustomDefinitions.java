@@ -35,8 +35,8 @@ final class CustomDefinitions {
     ObjectNode object(ResourceDefinition definition) {
         builtIn.reference(BuiltInDefinitions.META + "ObjectMeta");
         ObjectNode schema = dialect == Dialect.V2
-                ? CustomSchemas.v2(definition.schema(), definition.kind())
-                : CustomSchemas.v3(definition.schema(), definition.kind());
+                ? CustomSchemas.v2(definition.describedSchema(), definition.kind())
+                : CustomSchemas.v3(definition.describedSchema(), definition.kind());
         selectable(definition, schema);
         return schema;
     }

@@ -142,7 +142,9 @@ public final class OpenApi {
                         .toList()
                         .toString());
         return definition.custom()
-                ? names + definition.selectableFields() + definition.schema().source()
+                ? names
+                        + definition.selectableFields()
+                        + definition.describedSchema().source()
                 : names;
     }
 

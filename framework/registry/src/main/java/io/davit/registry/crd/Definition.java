@@ -8,6 +8,7 @@ import io.davit.kinds.table.TablePrinters;
 import io.davit.model.GroupVersionKind;
 import io.davit.model.VersionPriority;
 import io.davit.model.json.Json;
+import io.davit.registry.cache.CachedObject;
 import io.davit.registry.cache.Renderings;
 import io.davit.registry.meta.Conditions;
 import io.davit.registry.resource.ScalePaths;
@@ -20,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -31,13 +33,15 @@ final class Definition {
             Set.of("create", "delete", "deletecollection", "get", "list", "patch", "update", "watch");
     private static final Set<String> SUBRESOURCE_VERBS = Set.of("get", "patch", "update");
 
+    private final CachedObject state;
     private final ObjectNode crd;
 
     /** Each is read once, also where several versions have the same. */
     private final Map<ObjectNode, Schema> schemas = new HashMap<>();
 
-    Definition(ObjectNode crd) {
-        this.crd = crd;
+    Definition(CachedObject state) {
+        this.state = state;
+        this.crd = state.tree();
     }
 
     /** One entry of {@code spec.versions}. */
@@ -49,6 +53,10 @@ final class Definition {
 
         boolean storage() {
             return json.path("storage").asBoolean(false);
+        }
+
+        ObjectNode schema() {
+            return json.path("schema").path("openAPIV3Schema") instanceof ObjectNode schema ? schema : Json.object();
         }
     }
 
@@ -98,6 +106,7 @@ final class Definition {
         GroupVersionKind kind =
                 new GroupVersionKind(group(), version.name(), names.path("kind").asString(""));
         Schema schema = schema(version);
+        List<PrinterColumn> columns = columns(version);
         ResourceDefinition.Builder definition = ResourceDefinition.builder(kind, plural())
                 .singular(names.path("singular").asString(""))
                 .listKind(names.path("listKind").asString(""))
@@ -107,8 +116,9 @@ final class Definition {
                 .verbs(broken ? Set.of() : VERBS)
                 .custom(true)
                 .schema(() -> schema)
+                .describedSchema(described(state, version.name()))
                 .selectableFields(selectable(version))
-                .table(() -> TablePrinters.custom(columns(version)))
+                .table(() -> TablePrinters.custom(columns))
                 .needsVersion(true)
                 .deprecationWarning(deprecation(version, kind));
         if (hasStatus(version)) {
@@ -122,8 +132,18 @@ final class Definition {
     }
 
     Schema schema(Version version) {
-        JsonNode given = version.json().path("schema").path("openAPIV3Schema");
-        return schemas.computeIfAbsent(given instanceof ObjectNode schema ? schema : Json.object(), Schema::read);
+        return schemas.computeIfAbsent(
+                version.schema(), given -> Schema.read(SharedSchemas.withoutDescriptions(given)));
+    }
+
+    /** Reads the stored bytes each time, and holds nothing else. */
+    private static Supplier<Schema> described(CachedObject state, String version) {
+        return () -> Schema.read(new Definition(state)
+                .versions().stream()
+                        .filter(each -> each.name().equals(version))
+                        .findFirst()
+                        .orElseThrow()
+                        .schema());
     }
 
     /** All versions together, with the way between them. */

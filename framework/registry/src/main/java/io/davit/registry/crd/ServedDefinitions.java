@@ -19,7 +19,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.node.ObjectNode;
 
 /** Serves custom resources: keeps the catalog in step with the stored CustomResourceDefinitions. */
 final class ServedDefinitions {
@@ -91,14 +90,13 @@ final class ServedDefinitions {
 
     /** Reads what is new or has changed. What is served stays the same as long as nothing about it changed. */
     private Known read(CachedObject state, @Nullable Known before) {
-        ObjectNode crd = state.tree();
-        Outline outline = Outline.of(state, crd);
+        Outline outline = Outline.of(state, state.tree());
         if (before == null || !before.outline.uid().equals(outline.uid())) {
-            return serve(outline, new Definition(crd), null);
+            return serve(outline, new Definition(state), null);
         }
         return before.outline.servesAs(outline)
                 ? new Known(outline, before.storedResource, before.served)
-                : serve(outline, new Definition(crd), before.storedResource);
+                : serve(outline, new Definition(state), before.storedResource);
     }
 
     private Known serve(Outline outline, Definition definition, @Nullable StoredResource present) {
@@ -148,7 +146,7 @@ final class ServedDefinitions {
 
     /** The version in which the objects of a definition are stored, with the definition as it is now. */
     ServedVersion asStored(Known one, StoredResource storedResource) {
-        return new Definition(one.outline.state().tree()).asStored(storedResource, renderings);
+        return new Definition(one.outline.state()).asStored(storedResource, renderings);
     }
 
     void close() {

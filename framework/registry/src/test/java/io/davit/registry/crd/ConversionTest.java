@@ -195,8 +195,7 @@ class ConversionTest {
 
     private VersionConverter converter() {
         ServedVersion definitions = served(DEFINITIONS);
-        return new Definition(stored(definitions, definitions.stored().key("", "routes.example.com"))
-                        .tree())
+        return new Definition(stored(definitions, definitions.stored().key("", "routes.example.com")))
                 .conversions(webhook);
     }
 
