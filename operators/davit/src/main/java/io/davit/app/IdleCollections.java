@@ -18,9 +18,12 @@ final class IdleCollections {
     private static final Duration AFTER_START = Duration.ofSeconds(2);
     private static final Duration AFTER_WORK = Duration.ofSeconds(10);
     private static final Duration START = Duration.ofSeconds(6);
-    private static final Duration BETWEEN_CHECKS = Duration.ofSeconds(45);
+    private static final Duration BETWEEN_CHECKS = Duration.ofSeconds(5);
 
-    /** Allocating more bytes than this between two checks is work. */
+    /** After so many checks without work, there has been time to collect. */
+    private static final int CHECKS = 9;
+
+    /** Allocating more bytes than this in so many checks is work. */
     private static final long WORK = 32 << 20;
 
     private IdleCollections() {}
@@ -52,10 +55,14 @@ final class IdleCollections {
         Thread.sleep(START);
         jvm.setVMOption(MOST_FREE, room);
         long checked = threads.getTotalThreadAllocatedBytes();
-        while (true) {
+        for (int left = 0; ; left--) {
             long allocated = threads.getTotalThreadAllocatedBytes();
-            jvm.setVMOption(INTERVAL, allocated - checked > WORK ? Long.toString(AFTER_WORK.toMillis()) : "0");
-            checked = allocated;
+            boolean worked = allocated - checked > WORK;
+            if (worked || left == 0) {
+                jvm.setVMOption(INTERVAL, worked ? Long.toString(AFTER_WORK.toMillis()) : "0");
+                checked = allocated;
+                left = CHECKS;
+            }
             Thread.sleep(BETWEEN_CHECKS);
         }
     }

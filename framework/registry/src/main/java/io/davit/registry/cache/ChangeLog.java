@@ -14,6 +14,9 @@ final class ChangeLog {
     private static final int MIN_EVENTS = 1_000;
     private static final int MAX_EVENTS = 50_000;
 
+    /** Of changes that all running watches have read. Watches that resume before them read the store. */
+    private static final long MAX_BYTES = 32 << 20;
+
     private final LogMemory memory;
     private final Runnable forgotten;
     private volatile CacheEvent oldest;
@@ -56,7 +59,7 @@ final class ChangeLog {
         synchronized (this) {
             events++;
             bytes += event.weight();
-            while (isOver(event.nanos()) && oldest.sequence() < slowest) {
+            while (events > 0 && isOver(event.nanos()) && oldest.sequence() < slowest) {
                 dropped += drop();
             }
         }
@@ -64,7 +67,7 @@ final class ChangeLog {
     }
 
     private boolean isOver(long now) {
-        return events > MIN_EVENTS && (events > MAX_EVENTS || now - oldest.nanos() > KEEP_NANOS);
+        return bytes > MAX_BYTES || (events > MIN_EVENTS && (events > MAX_EVENTS || now - oldest.nanos() > KEEP_NANOS));
     }
 
     /** Forgets the oldest changes, of about so many bytes; false when there is nothing left to forget. */
