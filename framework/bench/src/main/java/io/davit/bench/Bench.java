@@ -81,7 +81,8 @@ public final class Bench {
                 peer = measurePeer(other, Samples.of(custom));
             }
         }
-        String kinds = custom ? "the peer has no ConfigMaps: both servers got custom resources, and ran no controllers\n" : "";
+        String kinds =
+                custom ? "the peer has no ConfigMaps: both servers got custom resources, and ran no controllers\n" : "";
         return machine + kinds + Table.of(davit, beside, peer) + peerProblem;
     }
 

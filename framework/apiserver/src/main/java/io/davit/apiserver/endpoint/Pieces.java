@@ -15,12 +15,8 @@ final class Pieces {
     private long length;
 
     void add(byte[] part) {
-        add(part, 0, part.length);
-    }
-
-    void add(byte[] part, int from, int count) {
-        length += count;
-        last.write(part, from, count);
+        length += part.length;
+        last.writeBytes(part);
         if (last.size() >= SIZE) {
             full.add(last.toByteArray());
             last.reset();

@@ -186,8 +186,7 @@ final class ReadEndpoint {
             ListBody body = ListBody.of(served, meta, page.objects());
             return Responses.pieces(request, form.contentType(), body.length(), body.pieces());
         }
-        Pieces body = transforms.body(request, served, meta, page.objects(), form);
-        return Responses.pieces(request, form.contentType(), body.length(), body.send());
+        return transforms.send(request, served, meta, page.objects(), form);
     }
 
     private static Mono<Void> on(ApiRequest request, Scheduler threads, Supplier<Mono<Void>> work) {

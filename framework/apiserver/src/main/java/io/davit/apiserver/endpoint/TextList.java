@@ -7,35 +7,54 @@ import java.util.Iterator;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Writes a list as JSON or YAML a few elements at a time. The bytes are those of the whole tree, which may not fit into memory. */
-final class TextList {
+/** The parts of a list as JSON or YAML, made when they are asked for. Together they are the bytes of the whole tree, which may not fit into memory. */
+final class TextList implements Iterator<byte[]> {
 
-    private static final int AT_ONCE = 100;
+    private static final int AT_ONCE = 200;
 
-    private TextList() {}
+    private final ObjectNode frame;
+    private final ArrayNode array;
+    private final Iterator<ObjectNode> elements;
+    private final Negotiated form;
+
+    /** How many bytes stand before the elements, and from a last element {@code true} on. */
+    private final int head;
+
+    private final int tail;
+    private boolean begun;
 
     /** @param frame the list without elements; its last field is the array for them. It is changed. */
-    static void write(ObjectNode frame, Iterator<ObjectNode> elements, Negotiated form, Pieces body) {
-        ArrayNode array = (ArrayNode) frame.valueStream().toList().getLast();
+    TextList(ObjectNode frame, Iterator<ObjectNode> elements, Negotiated form) {
+        this.frame = frame;
+        this.array = (ArrayNode) frame.valueStream().toList().getLast();
+        this.elements = elements;
+        this.form = form;
         // Two lists that differ in their only element show where elements begin.
         array.add(false);
         byte[] other = Writing.bytes(frame, form);
         array.removeAll().add(true);
         byte[] marked = Writing.bytes(frame, form);
-        int head = Arrays.mismatch(marked, other);
-        int tail = marked.length - head;
-        int from = 0;
-        do {
-            array.removeAll();
-            while (elements.hasNext() && array.size() < AT_ONCE) {
-                array.add(elements.next());
-            }
-            if (elements.hasNext()) {
-                array.add(true); // so that the part ends with a separator; it is cut off with the tail
-            }
-            byte[] part = Writing.bytes(frame, form);
-            body.add(part, from, part.length - from - (elements.hasNext() ? tail : 0));
-            from = head;
-        } while (elements.hasNext());
+        this.head = Arrays.mismatch(marked, other);
+        this.tail = marked.length - head;
+    }
+
+    @Override
+    public boolean hasNext() {
+        return !begun || elements.hasNext();
+    }
+
+    @Override
+    public byte[] next() {
+        array.removeAll();
+        while (elements.hasNext() && array.size() < AT_ONCE) {
+            array.add(elements.next());
+        }
+        if (elements.hasNext()) {
+            array.add(true); // so that the part ends with a separator; it is cut off with the tail
+        }
+        byte[] part = Writing.bytes(frame, form);
+        int from = begun ? head : 0;
+        begun = true;
+        return Arrays.copyOfRange(part, from, part.length - (elements.hasNext() ? tail : 0));
     }
 }

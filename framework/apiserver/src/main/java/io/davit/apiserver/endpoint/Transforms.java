@@ -4,6 +4,7 @@ import io.davit.apiserver.negotiation.Encoding;
 import io.davit.apiserver.negotiation.Negotiated;
 import io.davit.apiserver.negotiation.Transform;
 import io.davit.apiserver.negotiation.Writing;
+import io.davit.apiserver.threads.Workers;
 import io.davit.apiserver.transform.Transformer;
 import io.davit.apiserver.transform.Viewed;
 import io.davit.kinds.ResourceDefinition;
@@ -17,12 +18,21 @@ import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Objects and lists as trees, for answers that are not the stored bytes. */
 final class Transforms {
+
+    /** A text with more objects is sent while it is made, and so has no {@code Content-Length}. */
+    private static final int MANY = 1_000;
+
+    private static final int PARTS_AHEAD = 8;
 
     private final Clock clock;
 
@@ -43,27 +53,46 @@ final class Transforms {
         return transformer(request, served, form.transform()).object(new Viewed(shown, printed));
     }
 
-    /** The bytes of a list. Its objects are converted one by one: the trees of all together may need more memory than there is. */
-    Pieces body(ApiRequest request, ServedVersion served, ListMeta meta, List<CachedObject> objects, Negotiated form) {
+    /** Answers with a list. Its objects are converted one by one: the trees of all together may need more memory than there is. */
+    Mono<Void> send(
+            ApiRequest request, ServedVersion served, ListMeta meta, List<CachedObject> objects, Negotiated form) {
         Pieces body = new Pieces();
         boolean plain = form.transform() instanceof Transform.None;
         Transformer transformer = transformer(request, served, form.transform());
         if (!transformer.goesByElement(objects)) {
             body.add(Writing.bytes(list(request, served, meta, objects, form), form));
-            return body;
-        }
-        ObjectNode frame = plain ? frame(served.definition(), meta) : transformer.frame(metadata(meta, false));
-        Iterator<ObjectNode> elements = elements(served, objects, transformer);
-        if (form.encoding() == Encoding.PROTOBUF) {
-            GroupVersionKind kind = plain
-                    ? served.definition().kind()
-                    : GroupVersion.parse(version(frame)).kind("PartialObjectMetadata");
-            frame.remove("items");
-            Protobuf.encodeList(frame, kind, elements, body::add);
         } else {
-            TextList.write(frame, elements, form, body);
+            ObjectNode frame = plain ? frame(served.definition(), meta) : transformer.frame(metadata(meta, false));
+            Iterator<ObjectNode> elements = elements(served, objects, transformer, form);
+            if (form.encoding() == Encoding.PROTOBUF) {
+                GroupVersionKind kind = plain
+                        ? served.definition().kind()
+                        : GroupVersion.parse(version(frame)).kind("PartialObjectMetadata");
+                frame.remove("items");
+                Protobuf.encodeList(frame, kind, elements, body::add);
+            } else if (objects.size() > MANY) {
+                return stream(request, form, new TextList(frame, elements, form));
+            } else {
+                new TextList(frame, elements, form).forEachRemaining(body::add);
+            }
         }
-        return body;
+        return Responses.pieces(request, form.contentType(), body.length(), body.send());
+    }
+
+    /** Makes the next parts while the client reads one. */
+    private static Mono<Void> stream(ApiRequest request, Negotiated form, Iterator<byte[]> parts) {
+        AtomicLong length = new AtomicLong();
+        Flux<byte[]> made = Flux.<byte[]>generate(sink -> {
+                    if (parts.hasNext()) {
+                        sink.next(parts.next());
+                    } else {
+                        sink.complete();
+                    }
+                })
+                .doOnNext(part -> request.measurement().size(length.addAndGet(part.length)))
+                .subscribeOn(Schedulers.fromExecutor(Workers.LONG))
+                .limitRate(PARTS_AHEAD);
+        return Responses.stream(request, form.contentType(), made);
     }
 
     private static String version(ObjectNode frame) {
@@ -71,10 +100,14 @@ final class Transforms {
     }
 
     private static Iterator<ObjectNode> elements(
-            ServedVersion served, List<CachedObject> objects, Transformer transformer) {
+            ServedVersion served, List<CachedObject> objects, Transformer transformer, Negotiated form) {
+        boolean copies = transformer.showsOnlyMetadata() && form.encoding() == Encoding.JSON && !form.pretty();
         Iterator<byte[]> shown = served.bytes(objects).iterator();
         return objects.stream()
-                .map(object -> transformer.element(Viewed.of(served, object, shown.next())))
+                .map(object -> copies
+                        ? Viewed.ofMetadata(served, object, shown.next())
+                        : Viewed.of(served, object, shown.next()))
+                .map(transformer::element)
                 .iterator();
     }
 

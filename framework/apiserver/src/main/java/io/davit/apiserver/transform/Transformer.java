@@ -100,6 +100,11 @@ public final class Transformer {
         return !objects.isEmpty() && printer.order() == null;
     }
 
+    /** Whether elements have nothing of an object but its cells and metadata. */
+    public boolean showsOnlyMetadata() {
+        return !(transform instanceof Transform.None) && include != IncludeObject.OBJECT;
+    }
+
     /** A list without its elements, whose array is the last field. */
     public ObjectNode frame(ObjectNode metadata) {
         if (transform instanceof Transform.MetadataList list) {

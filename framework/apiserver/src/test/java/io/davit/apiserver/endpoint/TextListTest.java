@@ -21,18 +21,16 @@ class TextListTest {
     @CsvSource({"JSON, false", "JSON, true", "YAML, false"})
     void givesTheBytesOfTheWholeTree(Encoding encoding, boolean pretty) {
         Negotiated form = new Negotiated(encoding, Transform.NONE, pretty);
-        for (int count : List.of(0, 1, 100, 101, 250)) {
+        for (int count : List.of(0, 1, 200, 201, 450)) {
             List<ObjectNode> elements = IntStream.range(0, count)
                     .mapToObj(number -> Json.object().put("name", "é" + number).put("text", "two\nlines\n\n"))
                     .toList();
             ObjectNode whole = frame();
             whole.withArrayProperty("items").addAll(elements);
-            Pieces body = new Pieces();
-
-            TextList.write(frame(), elements.iterator(), form, body);
-
             ByteArrayOutputStream sent = new ByteArrayOutputStream();
-            body.send().toIterable().forEach(sent::writeBytes);
+
+            new TextList(frame(), elements.iterator(), form).forEachRemaining(sent::writeBytes);
+
             assertThat(sent.toString(UTF_8)).isEqualTo(new String(Writing.bytes(whole, form), UTF_8));
         }
     }

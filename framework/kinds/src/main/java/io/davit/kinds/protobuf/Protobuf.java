@@ -9,9 +9,9 @@ import io.davit.model.GroupVersionKind;
 import io.davit.model.error.ApiException;
 import io.davit.model.json.Json;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
+import java.util.ArrayDeque;
 import java.util.Iterator;
-import java.util.List;
+import java.util.Queue;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -62,10 +62,11 @@ public final class Protobuf {
     public static void encodeList(
             ObjectNode list, GroupVersionKind kind, Iterator<? extends JsonNode> items, Consumer<byte[]> parts) {
         StructType itemType = type(kind);
-        List<byte[]> encoded = new ArrayList<>();
+        Queue<byte[]> encoded = new ArrayDeque<>();
         long length = 0;
+        WireWriter item = new WireWriter();
         while (items.hasNext()) {
-            WireWriter item = new WireWriter();
+            item.clear();
             new MessageWriter(item).message(items.next(), itemType);
             item.enclose(ITEMS, 0);
             byte[] bytes = item.toBytes();
@@ -79,7 +80,9 @@ public final class Protobuf {
                 .message(list, type(GroupVersion.parse(apiVersion).kind(listKind)));
         Envelope.begin(head, apiVersion, listKind, length);
         parts.accept(head.toBytes());
-        encoded.forEach(parts);
+        while (!encoded.isEmpty()) {
+            parts.accept(encoded.remove()); // whoever copies the parts need not have all of them twice
+        }
         WireWriter behind = new WireWriter();
         Envelope.open(behind);
         parts.accept(behind.toBytes());

@@ -1,5 +1,6 @@
 package io.davit.kinds.protobuf;
 
+import io.davit.kinds.codec.StoredTimes;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -45,7 +46,7 @@ final class Times {
     static void write(String text, boolean micro, WireWriter out) {
         Instant time;
         try {
-            time = OffsetDateTime.parse(text).toInstant();
+            time = StoredTimes.parse(text);
         } catch (DateTimeException e) {
             throw new IllegalArgumentException("\"" + text + "\" is no time", e);
         }

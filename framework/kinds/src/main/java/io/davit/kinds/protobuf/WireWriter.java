@@ -14,6 +14,11 @@ public final class WireWriter {
         return bytes.length - start;
     }
 
+    /** Begins anew. */
+    void clear() {
+        start = bytes.length;
+    }
+
     public byte[] toBytes() {
         return Arrays.copyOfRange(bytes, start, bytes.length);
     }

@@ -1,10 +1,9 @@
 package io.davit.kinds.table;
 
+import io.davit.kinds.codec.StoredTimes;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.OffsetDateTime;
-import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import org.jspecify.annotations.Nullable;
@@ -47,9 +46,7 @@ public final class Ages {
             return null;
         }
         try {
-            return OffsetDateTime.parse(time)
-                    .withOffsetSameInstant(ZoneOffset.UTC)
-                    .toInstant();
+            return StoredTimes.parse(time);
         } catch (DateTimeException e) {
             return null;
         }

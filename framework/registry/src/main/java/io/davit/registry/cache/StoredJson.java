@@ -13,6 +13,7 @@ import tools.jackson.databind.node.ObjectNode;
 public final class StoredJson {
 
     private static final byte[] METADATA = "\"metadata\":{".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] MANAGED_FIELDS = "\"managedFields\":[".getBytes(StandardCharsets.US_ASCII);
 
     private StoredJson() {}
 
@@ -69,20 +70,40 @@ public final class StoredJson {
     /** The value of {@code metadata}, without parsing. */
     public static byte[] metadata(byte[] json) {
         int begin = metadataOffset(json) + METADATA.length - 1;
+        return Arrays.copyOfRange(json, begin, endOf(json, begin));
+    }
+
+    /** The same object with no entry in {@code metadata.managedFields}, which are often half of it. */
+    public static byte[] withEmptyManagedFields(byte[] json) {
+        for (int at = metadataOffset(json) + METADATA.length; json[at] != '}'; ) {
+            int behind = at + MANAGED_FIELDS.length;
+            if (behind < json.length && Arrays.equals(json, at, behind, MANAGED_FIELDS, 0, MANAGED_FIELDS.length)) {
+                int closing = endOf(json, behind - 1) - 1;
+                byte[] rest = Arrays.copyOf(json, json.length - (closing - behind));
+                System.arraycopy(json, closing, rest, behind, json.length - closing);
+                return rest;
+            }
+            at = endOf(json, at);
+        }
+        return json;
+    }
+
+    /** The position behind the object, array or string that begins here; behind any other byte, the next one. */
+    private static int endOf(byte[] json, int begin) {
         int end = begin;
         int depth = 0;
         do {
             switch (json[end]) {
-                case '{' -> depth++;
-                case '}' -> depth--;
+                case '{', '[' -> depth++;
+                case '}', ']' -> depth--;
                 case '"' -> end = closingQuote(json, end);
                 default -> {
-                    // Nothing else begins or ends an object.
+                    // Nothing else begins or ends anything.
                 }
             }
             end++;
         } while (depth > 0);
-        return Arrays.copyOfRange(json, begin, end);
+        return end;
     }
 
     private static int closingQuote(byte[] json, int opening) {

@@ -1,0 +1,43 @@
+package io.davit.kinds.codec;
+
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+
+/** Reads the times in objects. Nearly all are whole seconds in UTC, for which the JDK's parser is slow. */
+public final class StoredTimes {
+
+    private static final String USUAL = "0000-00-00T00:00:00Z";
+
+    private StoredTimes() {}
+
+    /** @throws DateTimeException if the text is no RFC 3339 time */
+    public static Instant parse(String text) {
+        if (!isUsual(text)) {
+            return OffsetDateTime.parse(text).toInstant();
+        }
+        return LocalDateTime.of(
+                        Integer.parseInt(text, 0, 4, 10),
+                        Integer.parseInt(text, 5, 7, 10),
+                        Integer.parseInt(text, 8, 10, 10),
+                        Integer.parseInt(text, 11, 13, 10),
+                        Integer.parseInt(text, 14, 16, 10),
+                        Integer.parseInt(text, 17, 19, 10))
+                .toInstant(ZoneOffset.UTC);
+    }
+
+    private static boolean isUsual(String text) {
+        if (text.length() != USUAL.length()) {
+            return false;
+        }
+        for (int i = 0; i < USUAL.length(); i++) {
+            char found = text.charAt(i);
+            if (USUAL.charAt(i) == '0' ? found < '0' || found > '9' : found != USUAL.charAt(i)) {
+                return false;
+            }
+        }
+        return true;
+    }
+}
