@@ -28,6 +28,7 @@ class ControllerNamesTest {
     void namesAloneAreJustThose() {
         assertThat(chosen("namespace-controller")).containsExactly("namespace-controller");
         assertThat(chosen("-namespace-controller")).isEmpty();
+        assertThat(chosen("")).isEmpty();
     }
 
     @Test

@@ -1,0 +1,44 @@
+package io.davit.apiserver;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.davit.model.json.Json;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+
+/** Long Tables and lists of metadata are sent while they are made, and partly copied from the stored bytes. */
+class LongListTest {
+
+    private static final int OBJECTS = 2_500;
+    private static final String MAP = """
+            {"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"map-%d","namespace":"default","annotations":{"a":"größe ]\\"}"},\
+            "managedFields":[{"manager":"m","operation":"Update","fieldsV1":{"f:data":{}}}]},"data":{"one":"1","two":"2"}}""";
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Table", "PartialObjectMetadataList"})
+    void saysTheSameAsTheIndentedList(String form) throws Exception {
+        try (LocalServer server = LocalServer.start()) {
+            for (int i = 0; i < OBJECTS; i++) {
+                byte[] object = MAP.formatted(i).getBytes(StandardCharsets.UTF_8);
+                server.store().compareAndSet("/registry/configmaps/default/map-" + i, 0, object);
+            }
+
+            JsonNode compact = elements(server, form, "");
+
+            assertThat(compact).hasSize(OBJECTS).isEqualTo(elements(server, form, "?pretty=true"));
+            assertThat(compact.findValuesAsString("manager")).hasSize(OBJECTS);
+        }
+    }
+
+    private static JsonNode elements(LocalServer server, String form, String query) throws Exception {
+        HttpResponse<String> answer =
+                server.send(server.request("/api/v1/namespaces/default/configmaps" + query, LocalServer.ADMIN)
+                        .header("Accept", "application/json;as=" + form + ";v=v1;g=meta.k8s.io")
+                        .build());
+        assertThat(answer.headers().firstValue("Content-Length")).isEmpty();
+        return Json.parse(answer.body()).path(form.equals("Table") ? "rows" : "items");
+    }
+}
