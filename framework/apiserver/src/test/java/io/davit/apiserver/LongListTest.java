@@ -13,17 +13,13 @@ import tools.jackson.databind.JsonNode;
 class LongListTest {
 
     private static final int OBJECTS = 2_500;
-    private static final String MAP = """
-            {"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"map-%d","namespace":"default","annotations":{"a":"größe ]\\"}"},\
-            "managedFields":[{"manager":"m","operation":"Update","fieldsV1":{"f:data":{}}}]},"data":{"one":"1","two":"2"}}""";
 
     @ParameterizedTest
     @ValueSource(strings = {"Table", "PartialObjectMetadataList"})
     void saysTheSameAsTheIndentedList(String form) throws Exception {
         try (LocalServer server = LocalServer.start()) {
             for (int i = 0; i < OBJECTS; i++) {
-                byte[] object = MAP.formatted(i).getBytes(StandardCharsets.UTF_8);
-                server.store().compareAndSet("/registry/configmaps/default/map-" + i, 0, object);
+                server.store().compareAndSet("/registry/configmaps/default/map-" + i, 0, configMap(i));
             }
 
             JsonNode compact = elements(server, form, "");
@@ -31,6 +27,12 @@ class LongListTest {
             assertThat(compact).hasSize(OBJECTS).isEqualTo(elements(server, form, "?pretty=true"));
             assertThat(compact.findValuesAsString("manager")).hasSize(OBJECTS);
         }
+    }
+
+    private static byte[] configMap(int number) {
+        return """
+            {"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"map-%d","namespace":"default","annotations":{"a":"größe ]\\"}"},\
+            "managedFields":[{"manager":"m","operation":"Update","fieldsV1":{"f:data":{}}}]},"data":{"one":"1","two":"2"}}""".formatted(number).getBytes(StandardCharsets.UTF_8);
     }
 
     private static JsonNode elements(LocalServer server, String form, String query) throws Exception {

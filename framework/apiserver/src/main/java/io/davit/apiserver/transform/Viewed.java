@@ -12,6 +12,7 @@ import tools.jackson.databind.util.RawValue;
  * An object in the version it is served in, and in the one that cells are read from: the stored one, but for custom resources the
  * served one.
  */
+@SuppressWarnings("ReferenceEquality") // the very same bytes say that nothing was converted
 public record Viewed(ObjectNode served, ObjectNode stored) {
 
     /** @param json the object in the served version */
