@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 
@@ -46,7 +47,7 @@ public final class OperatorClock extends Clock {
 
     /** How far it has been moved in all. */
     public Duration ahead() {
-        return ahead.get();
+        return Objects.requireNonNull(ahead.get());
     }
 
     void onAdvance(Runnable listener) {
