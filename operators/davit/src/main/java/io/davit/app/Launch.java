@@ -10,7 +10,6 @@ import io.davit.copies.location.Home;
 import io.davit.operator.runtime.controller.Controller;
 import io.davit.pki.HostNames;
 import io.davit.pki.Keyring;
-import io.davit.registry.bootstrap.Bootstrap;
 import io.davit.storage.Store;
 import io.davit.storage.StoreException;
 import io.davit.storage.compaction.CompactionSchedule;
@@ -188,9 +187,6 @@ final class Launch implements AutoCloseable {
         boolean serviceAccounts =
                 plan.controllers().stream().anyMatch(each -> each.name().equals(SERVICE_ACCOUNTS));
         DavitServer server = opened(DavitServer.start(serviceAccounts ? options.withServiceAccounts() : options));
-        if (serviceAccounts) {
-            new Bootstrap(server.registry().catalog(), server.registry().writer(), clock).defaultAccount();
-        }
         Path file = plan.kubeconfig() == null ? required(directory).kubeconfig() : plan.kubeconfig();
         URI reached = plan.reach().isLocal() ? server.url() : server.advertisedUrl();
         server.keepKubeconfig(file, reached);

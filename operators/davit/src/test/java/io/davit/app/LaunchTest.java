@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.davit.apiserver.files.UnusableFileException;
-import io.davit.operator.runtime.controller.Controller;
 import io.davit.storage.compaction.CompactionSchedule;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,16 +24,6 @@ class LaunchTest {
         try (Launch launch = Launch.of(inData())) {
             assertThat(launch.kubeconfig()).isEqualTo(temp.resolve("data/kubeconfig"));
             assertThat(launch.kubeconfig()).content().contains("server: " + launch.address() + "\n");
-        }
-    }
-
-    @Test
-    void hasTheAccountForPodsWhenItIsReady() {
-        Launch.Plan plan =
-                plan(null, 0, temp.resolve("config"), ControllerNames.choose(List.of("serviceaccount-controller")));
-        try (Launch launch = Launch.of(plan)) {
-            assertThat(launch.server().options().store().get("/registry/serviceaccounts/default/default"))
-                    .isPresent();
         }
     }
 
@@ -90,18 +79,13 @@ class LaunchTest {
     }
 
     static Launch.Plan plan(@Nullable Path data, int port, @Nullable Path kubeconfig) {
-        return plan(data, port, kubeconfig, List.of());
-    }
-
-    private static Launch.Plan plan(
-            @Nullable Path data, int port, @Nullable Path kubeconfig, List<Controller> controllers) {
         return new Launch.Plan(
                 data,
                 data == null,
                 port,
                 kubeconfig,
                 CompactionSchedule.DEFAULT_KEEP,
-                controllers,
+                List.of(),
                 null,
                 false,
                 Reach.THIS_MACHINE,

@@ -78,12 +78,6 @@ public final class Bootstrap {
         startObjects();
     }
 
-    /** For a server that has just started: its controllers would make this account some seconds later, and until then refuse pods. */
-    public void defaultAccount() {
-        ObjectNode account = object("v1", "ServiceAccount", "default");
-        ensure(new GroupVersionResource("", "v1", "serviceaccounts"), "default", "default", account);
-    }
-
     /** Side by side: a durable store commits many writers at once. */
     private void startObjects() {
         try (ExecutorService writers = Executors.newVirtualThreadPerTaskExecutor()) {
