@@ -1,6 +1,9 @@
 package io.davit.model.json;
 
 import java.io.ByteArrayOutputStream;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
@@ -18,6 +21,9 @@ public final class Unicode {
 
     /** The length of an escape: a backslash, {@code u} and four hexadecimal digits. */
     private static final int ESCAPE = 6;
+
+    private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+    private static final long EACH_BYTE = 0x0101010101010101L;
 
     private Unicode() {}
 
@@ -43,15 +49,28 @@ public final class Unicode {
      */
     public static byte[] json(byte[] json) {
         byte[] utf8 = withoutMark(json);
-        int wrong = 0;
-        while (wrong < utf8.length) {
-            int width = width(utf8, wrong);
+        for (int at = skipPlain(utf8, 0); at < utf8.length; ) {
+            int width = width(utf8, at);
             if (width <= 0) {
                 return replaced(utf8);
             }
-            wrong += width;
+            at = skipPlain(utf8, at + width);
         }
         return utf8;
+    }
+
+    /** Skips ASCII up to the next backslash, eight bytes at a time. It may stop early near the end. */
+    private static int skipPlain(byte[] json, int from) {
+        int at = from;
+        for (; at + Long.BYTES <= json.length; at += Long.BYTES) {
+            long bytes = (long) LONGS.get(json, at);
+            // Of ASCII, only a backslash becomes zero here, and only zero gets its high bit by subtracting one.
+            long found = (bytes | ((bytes ^ (EACH_BYTE * '\\')) - EACH_BYTE)) & (EACH_BYTE << 7);
+            if (found != 0) {
+                return at + Long.numberOfTrailingZeros(found) / Byte.SIZE;
+            }
+        }
+        return at;
     }
 
     private static byte[] withoutMark(byte[] json) {

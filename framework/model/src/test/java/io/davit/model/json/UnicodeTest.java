@@ -52,6 +52,18 @@ class UnicodeTest {
         assertThat(new String(Unicode.json(bytes), StandardCharsets.UTF_8)).isEqualTo("{\"a\":\"\u00e9\uD83C\uDF89\"}");
     }
 
+    /** Plain text is skipped eight bytes at a time. */
+    @ParameterizedTest
+    @ValueSource(strings = {"\\ud83d", "\u00ff"})
+    void findsWhatIsInvalidAtEveryPosition(String invalid) {
+        for (int before = 0; before < 20; before++) {
+            String json = "\"" + "]".repeat(before) + invalid + "]".repeat(20) + "\"";
+            assertThat(Json.parse(Unicode.json(json.getBytes(StandardCharsets.ISO_8859_1)))
+                            .stringValue())
+                    .isEqualTo("]".repeat(before) + "\uFFFD" + "]".repeat(20));
+        }
+    }
+
     @Test
     void leavesBytesOutsideOfStringsToTheParser() {
         byte[] json = {'{', (byte) 0xff, '"', (byte) 0xff, '"', '}'};
