@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param server the command that starts an API server, to which {@code --data}, {@code --port} and so on are added
  * @param rawServer the command that runs {@link RawServer}
- * @param objects objects of 1.3 KB to fill the server with before lists
+ * @param objects objects of 1.5 KB to fill the server with before lists
  * @param watchers connections that watch
  * @param definitions large CustomResourceDefinitions to measure memory with
  * @param slice time per measurement

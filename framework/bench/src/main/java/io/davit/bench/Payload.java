@@ -1,13 +1,28 @@
 package io.davit.bench;
 
 import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
-/** The objects that are written: ConfigMaps of about 1.3 KB as stored, a usual size. */
+/** The objects that are written: ConfigMaps of about 1.5 KB as stored, a usual size. Half of their text is random, so they compress no better than real ones. */
 final class Payload {
 
-    private static final String FILL = "0123456789abcdef".repeat(60);
+    private static final int SETTINGS = 30;
+    private static final List<String> FILES =
+            IntStream.range(0, 4096).mapToObj(Payload::file).toList();
 
     private Payload() {}
+
+    private static String file(int seed) {
+        SplittableRandom random = new SplittableRandom(seed);
+        return IntStream.range(0, SETTINGS)
+                .mapToObj(line -> "app.setting" + (10 + random.nextInt(90)) + "="
+                        + HexFormat.of().toHexDigits(random.nextLong()) + "\\n")
+                .collect(Collectors.joining());
+    }
 
     /**
      * One that differs with each edition.
@@ -25,7 +40,9 @@ final class Payload {
     static byte[] configMap(String name) {
         return ("""
                 {"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"%s","labels":{"app":"bench","tier":"a"}},\
-                "data":{"config.properties":"%s"}}""").formatted(name, FILL).getBytes(StandardCharsets.UTF_8);
+                "data":{"config.properties":"%s"}}""")
+                .formatted(name, FILES.get(Math.floorMod(name.hashCode(), FILES.size())))
+                .getBytes(StandardCharsets.UTF_8);
     }
 
     static byte[] namespace(String name) {

@@ -92,7 +92,7 @@ final class BenchCommand implements Callable<Integer> {
     @Option(
             names = "--objects",
             paramLabel = "N",
-            description = "Objects of 1.3 KB to list (default: " + OBJECTS + ", short: " + OBJECTS_SHORT + ").")
+            description = "Objects of 1.5 KB to list (default: " + OBJECTS + ", short: " + OBJECTS_SHORT + ").")
     private @Nullable Integer objects;
 
     @Option(
