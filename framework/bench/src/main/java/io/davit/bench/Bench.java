@@ -160,6 +160,7 @@ public final class Bench {
                 Target target = target(server, token)) {
             new ManyDefinitions().create(target, options.definitions());
             settle();
+            settle(); // the collector first waits to see that the work is over
             davit.put(Figure.MEMORY_DEFINITIONS, server.usage().memory() / 1e6);
             davit.put(Figure.DEFINITIONS, options.definitions());
         }

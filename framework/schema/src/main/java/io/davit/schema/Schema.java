@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +34,15 @@ public final class Schema {
     /** The schema of a custom resource, as a CustomResourceDefinition carries it. What is malformed in it counts as absent. */
     public static Schema read(ObjectNode openApiV3Schema) {
         return SchemaReader.read(openApiV3Schema);
+    }
+
+    /**
+     * The same for callers that have read its parts already.
+     *
+     * @param parts gives the schemas of properties, items and additional properties
+     */
+    public static Schema read(ObjectNode openApiV3Schema, Function<ObjectNode, Schema> parts) {
+        return SchemaReader.read(openApiV3Schema, parts);
     }
 
     public static Builder builder() {

@@ -6,6 +6,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -18,6 +19,11 @@ final class SchemaReader {
     private SchemaReader() {}
 
     static Schema read(ObjectNode json) {
+        return read(json, SchemaReader::read);
+    }
+
+    /** @param parts reads the schemas of properties, items and additional properties */
+    static Schema read(ObjectNode json, Function<ObjectNode, Schema> parts) {
         Schema.Builder schema = Schema.builder()
                 .source(json)
                 .type(json.path("type").asString(""))
@@ -25,7 +31,7 @@ final class SchemaReader {
                 .description(json.path("description").asString(""))
                 .nullable(flag(json, "nullable"))
                 .required(texts(json.path("required")))
-                .properties(properties(json.path("properties")))
+                .properties(properties(json.path("properties"), parts))
                 .enumeration(List.copyOf(json.path("enum").values()))
                 .listType(listType(json.path(EXTENSION + "list-type").asString("")))
                 .listMapKeys(List.copyOf(texts(json.path(EXTENSION + "list-map-keys"))))
@@ -42,14 +48,14 @@ final class SchemaReader {
             schema.defaultValue(value);
         }
         if (json.get("items") instanceof ObjectNode items) {
-            schema.items(read(items));
+            schema.items(parts.apply(items));
         }
         if (json.get("not") instanceof ObjectNode not) {
             schema.not(read(not));
         }
         JsonNode additional = json.path("additionalProperties");
         if (additional instanceof ObjectNode values) {
-            schema.additionalProperties(read(values));
+            schema.additionalProperties(parts.apply(values));
         } else if (additional.isBoolean()) {
             schema.additionalPropertiesAllowed(additional.booleanValue());
         }
@@ -75,11 +81,11 @@ final class SchemaReader {
         return read.equals(Constraints.NONE) ? Constraints.NONE : read;
     }
 
-    private static Map<String, Schema> properties(JsonNode json) {
+    private static Map<String, Schema> properties(JsonNode json, Function<ObjectNode, Schema> parts) {
         Map<String, Schema> properties = new LinkedHashMap<>();
         json.properties().forEach(each -> {
             if (each.getValue() instanceof ObjectNode schema) {
-                properties.put(each.getKey(), read(schema));
+                properties.put(each.getKey(), parts.apply(schema));
             }
         });
         return properties;

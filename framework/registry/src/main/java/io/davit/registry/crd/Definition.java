@@ -132,8 +132,7 @@ final class Definition {
     }
 
     Schema schema(Version version) {
-        return schemas.computeIfAbsent(
-                version.schema(), given -> Schema.read(SharedSchemas.withoutDescriptions(given)));
+        return schemas.computeIfAbsent(version.schema(), SharedSchemas::withoutDescriptions);
     }
 
     /** Reads the stored bytes each time, and holds nothing else. */

@@ -28,6 +28,7 @@ class SharedSchemasTest {
     }
 
     private static ObjectNode plain(String schema) {
-        return SharedSchemas.withoutDescriptions((ObjectNode) Json.parse(schema));
+        return SharedSchemas.withoutDescriptions((ObjectNode) Json.parse(schema))
+                .source();
     }
 }
