@@ -25,8 +25,10 @@ enum Completion {
     LISTED;
 
     void complete(ObjectNode object, StructType type) {
+        int unseen = object.size();
         for (Field field : type.fields()) {
-            JsonNode value = object.get(field.name());
+            JsonNode value = unseen == 0 ? null : object.get(field.name());
+            unseen -= value == null ? 0 : 1;
             if (value == null || empty(value, field.type())) {
                 write(object, field, value);
             } else {

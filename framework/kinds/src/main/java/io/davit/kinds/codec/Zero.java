@@ -19,12 +19,7 @@ public final class Zero {
 
     /** How a field with the empty value is written; null when it is left out. */
     public static @Nullable JsonNode ofField(Field field) {
-        return switch (field.type()) {
-            case StructType struct -> field.omitZero() ? null : struct(struct);
-            case GoType.Custom custom
-            when custom.form() != GoType.Form.JSON -> field.omitZero() ? null : ofType(custom);
-            case GoType other -> field.omitEmpty() ? null : ofType(other);
-        };
+        return field.isAlwaysWritten() ? ofType(field.type()) : null;
     }
 
     /** How the empty value of a type is written. */

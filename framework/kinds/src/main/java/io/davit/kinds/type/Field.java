@@ -13,6 +13,7 @@ public final class Field {
     private final GoType type;
     private final boolean omitEmpty;
     private final boolean omitZero;
+    private final boolean alwaysWritten;
     private final boolean required;
     private final int number;
     private final String factsText;
@@ -30,6 +31,10 @@ public final class Field {
         this.type = type;
         this.omitEmpty = omitEmpty;
         this.omitZero = omitZero;
+        // To omitempty a struct is never empty.
+        boolean struct = type instanceof StructType
+                || (type instanceof GoType.Custom custom && custom.form() != GoType.Form.JSON);
+        this.alwaysWritten = struct ? !omitZero : !omitEmpty;
         this.required = required;
         this.number = number;
         this.factsText = factsText;
@@ -55,6 +60,11 @@ public final class Field {
     /** Whether a struct or time without content is left out of JSON. */
     public boolean omitZero() {
         return omitZero;
+    }
+
+    /** Whether JSON has the field even when it is empty. */
+    public boolean isAlwaysWritten() {
+        return alwaysWritten;
     }
 
     /** Whether OpenAPI calls it required. */

@@ -71,7 +71,7 @@ public record Comparison(FieldSet added, FieldSet modified, FieldSet removed) {
     }
 
     private void compare(PathElement element, @Nullable JsonNode before, @Nullable JsonNode after, Type type) {
-        if (before == after) {
+        if (Objects.equals(before, after)) {
             return;
         }
         Form old = type.form(before);
