@@ -41,5 +41,9 @@
       <groupId>io.davit</groupId>
       <artifactId>davit-storage</artifactId>
     </dependency>
+    <dependency>
+      <groupId>com.github.luben</groupId>
+      <artifactId>zstd-jni</artifactId>
+    </dependency>
   </dependencies>
 </project>

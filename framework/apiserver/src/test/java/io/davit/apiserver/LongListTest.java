@@ -2,12 +2,15 @@ package io.davit.apiserver;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.davit.kinds.protobuf.Protobuf;
 import io.davit.model.json.Json;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Long Tables and lists of metadata are sent while they are made, and partly copied from the stored bytes. */
 class LongListTest {
@@ -27,6 +30,41 @@ class LongListTest {
             assertThat(compact).hasSize(OBJECTS).isEqualTo(elements(server, form, "?pretty=true"));
             assertThat(compact.findValuesAsString("manager")).hasSize(OBJECTS);
         }
+    }
+
+    /** With 25 MB, most objects are kept compressed, and the protobuf list is encoded twice. */
+    @Test
+    void largeCollectionsAreWholeInJsonAndProtobuf() throws Exception {
+        try (LocalServer server = LocalServer.start()) {
+            for (int i = 0; i < OBJECTS; i++) {
+                ObjectNode map = Json.parseObject(configMap(i));
+                map.withObjectProperty("data").put("file", file("map-" + i));
+                server.store().compareAndSet("/registry/configmaps/default/map-" + i, 0, Json.bytes(map));
+            }
+
+            JsonNode json = Json.parse(list(server, "application/json")).path("items");
+
+            assertThat(json)
+                    .hasSize(OBJECTS)
+                    .allSatisfy(item -> assertThat(item.at("/data/file").asString())
+                            .isEqualTo(file(item.at("/metadata/name").asString())));
+            assertThat(Protobuf.decode(list(server, Protobuf.MEDIA_TYPE)).path("items"))
+                    .isEqualTo(json);
+        }
+    }
+
+    private static String file(String name) {
+        return (name + "=ä\n").repeat(800);
+    }
+
+    private static byte[] list(LocalServer server, String mediaType) throws Exception {
+        return server.client()
+                .send(
+                        server.request("/api/v1/namespaces/default/configmaps", LocalServer.ADMIN)
+                                .header("Accept", mediaType)
+                                .build(),
+                        HttpResponse.BodyHandlers.ofByteArray())
+                .body();
     }
 
     private static byte[] configMap(int number) {

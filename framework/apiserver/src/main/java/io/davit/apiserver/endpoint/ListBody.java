@@ -3,7 +3,7 @@ package io.davit.apiserver.endpoint;
 import io.davit.kinds.ResourceDefinition;
 import io.davit.model.json.Json;
 import io.davit.registry.cache.CachedObject;
-import io.davit.registry.cache.StoredJson;
+import io.davit.registry.cache.ServedObjects;
 import io.davit.registry.resource.ServedVersion;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -17,17 +17,17 @@ final class ListBody {
     private static final int PIECE = 256 * 1024;
 
     private final byte[] head;
-    private final List<byte[]> items;
+    private final ServedObjects items;
     private final boolean typed;
     private final long length;
 
-    private ListBody(boolean typed, byte[] head, List<byte[]> items) {
+    private ListBody(boolean typed, byte[] head, ServedObjects items) {
         this.head = head;
         this.items = items;
         this.typed = typed;
         long sum = head.length + END.length + Math.max(0, items.size() - 1);
-        for (byte[] item : items) {
-            sum += item.length - skipped(item);
+        for (int i = 0; i < items.size(); i++) {
+            sum += items.length(i) - skipped(i);
         }
         this.length = sum;
     }
@@ -46,7 +46,7 @@ final class ListBody {
             int to = from;
             int size = from == 0 ? head.length : 0;
             while (to < items.size() && size < PIECE) {
-                size += (to > 0 ? 1 : 0) + items.get(to).length - skipped(items.get(to));
+                size += (to > 0 ? 1 : 0) + items.length(to) - skipped(to);
                 to++;
             }
             boolean last = to == items.size();
@@ -58,7 +58,7 @@ final class ListBody {
                 if (i > 0) {
                     piece.put((byte) ',');
                 }
-                put(piece, items.get(i));
+                put(piece, i);
             }
             if (last) {
                 piece.put(END);
@@ -71,8 +71,9 @@ final class ListBody {
         });
     }
 
-    private void put(ByteBuffer piece, byte[] item) {
-        int skip = skipped(item);
+    private void put(ByteBuffer piece, int index) {
+        byte[] item = items.get(index);
+        int skip = skipped(index);
         if (skip == 0) {
             piece.put(item);
         } else {
@@ -81,8 +82,8 @@ final class ListBody {
     }
 
     /** How many bytes of apiVersion and kind an item leaves out. */
-    private int skipped(byte[] item) {
-        return typed ? StoredJson.metadataOffset(item) - 1 : 0;
+    private int skipped(int index) {
+        return typed ? items.metadataOffset(index) - 1 : 0;
     }
 
     private static byte[] head(ResourceDefinition definition, ListMeta meta) {

@@ -100,7 +100,7 @@ final class ReadEndpoint {
             });
         }
         CachedObject found = found(target, cache.get(target.key()));
-        boolean ready = found.json().length <= SMALL
+        boolean ready = found.size() <= SMALL
                 || (rendersStored(target.served())
                         && request.negotiation().resource().asStored());
         return ready ? answer.apply(found) : on(request, shortWork, () -> answer.apply(found));

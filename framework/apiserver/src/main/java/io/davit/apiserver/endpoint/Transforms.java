@@ -8,7 +8,7 @@ import io.davit.apiserver.threads.Workers;
 import io.davit.apiserver.transform.Transformer;
 import io.davit.apiserver.transform.Viewed;
 import io.davit.kinds.ResourceDefinition;
-import io.davit.kinds.protobuf.Protobuf;
+import io.davit.kinds.protobuf.ProtobufList;
 import io.davit.model.GroupVersion;
 import io.davit.model.GroupVersionKind;
 import io.davit.model.json.Json;
@@ -63,36 +63,44 @@ final class Transforms {
             body.add(Writing.bytes(list(request, served, meta, objects, form), form));
         } else {
             ObjectNode frame = plain ? frame(served.definition(), meta) : transformer.frame(metadata(meta, false));
-            Iterator<ObjectNode> elements = elements(served, objects, transformer, form);
             if (form.encoding() == Encoding.PROTOBUF) {
                 GroupVersionKind kind = plain
                         ? served.definition().kind()
                         : GroupVersion.parse(version(frame)).kind("PartialObjectMetadata");
                 frame.remove("items");
-                Protobuf.encodeList(frame, kind, elements, body::add);
-            } else if (objects.size() > MANY) {
-                return stream(request, form, new TextList(frame, elements, form));
+                ProtobufList list = new ProtobufList(frame, kind, served.bytes(objects));
+                if (!list.isEncoded()) {
+                    return Responses.pieces(request, form.contentType(), list.length(), ahead(list));
+                }
+                list.forEachRemaining(body::add);
             } else {
-                new TextList(frame, elements, form).forEachRemaining(body::add);
+                TextList list = new TextList(frame, elements(served, objects, transformer, form), form);
+                if (objects.size() > MANY) {
+                    return stream(request, form, list);
+                }
+                list.forEachRemaining(body::add);
             }
         }
         return Responses.pieces(request, form.contentType(), body.length(), body.send());
     }
 
-    /** Makes the next parts while the client reads one. */
     private static Mono<Void> stream(ApiRequest request, Negotiated form, Iterator<byte[]> parts) {
         AtomicLong length = new AtomicLong();
-        Flux<byte[]> made = Flux.<byte[]>generate(sink -> {
+        Flux<byte[]> made = ahead(parts).doOnNext(part -> request.measurement().size(length.addAndGet(part.length)));
+        return Responses.stream(request, form.contentType(), made);
+    }
+
+    /** Makes the next parts while the client reads one. */
+    private static Flux<byte[]> ahead(Iterator<byte[]> parts) {
+        return Flux.<byte[]>generate(sink -> {
                     if (parts.hasNext()) {
                         sink.next(parts.next());
                     } else {
                         sink.complete();
                     }
                 })
-                .doOnNext(part -> request.measurement().size(length.addAndGet(part.length)))
                 .subscribeOn(Schedulers.fromExecutor(Workers.LONG))
                 .limitRate(PARTS_AHEAD);
-        return Responses.stream(request, form.contentType(), made);
     }
 
     private static String version(ObjectNode frame) {

@@ -100,6 +100,11 @@ public final class Transformer {
         return !objects.isEmpty() && printer.order() == null;
     }
 
+    /** Whether documents are the objects themselves. */
+    public boolean changesNothing() {
+        return transform instanceof Transform.None;
+    }
+
     /** Whether elements have nothing of an object but its cells and metadata. */
     public boolean showsOnlyMetadata() {
         return !(transform instanceof Transform.None) && include != IncludeObject.OBJECT;

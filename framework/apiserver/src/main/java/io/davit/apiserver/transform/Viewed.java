@@ -12,13 +12,12 @@ import tools.jackson.databind.util.RawValue;
  * An object in the version it is served in, and in the one that cells are read from: the stored one, but for custom resources the
  * served one.
  */
-@SuppressWarnings("ReferenceEquality") // the very same bytes say that nothing was converted
 public record Viewed(ObjectNode served, ObjectNode stored) {
 
     /** @param json the object in the served version */
     public static Viewed of(ServedVersion served, CachedObject object, byte[] json) {
         ObjectNode shown = Json.parseObject(json);
-        boolean asStored = served.definition().custom() || json == object.json();
+        boolean asStored = served.definition().custom() || served.showsAsStored(object);
         return new Viewed(shown, asStored ? shown : object.tree());
     }
 
@@ -27,7 +26,7 @@ public record Viewed(ObjectNode served, ObjectNode stored) {
      * built-in kind has a column for, are not parsed.
      */
     public static Viewed ofMetadata(ServedVersion served, CachedObject object, byte[] json) {
-        if (json != object.json()) {
+        if (!served.showsAsStored(object)) {
             return of(served, object, json);
         }
         ObjectNode shown = Json.object()

@@ -13,7 +13,6 @@ import io.davit.registry.cache.StoredJson;
 import io.davit.registry.resource.ServedVersion;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -41,7 +40,10 @@ public final class TransformedFrames implements Frames {
     @Override
     public byte[] event(String type, CachedObject object) {
         byte[] json = served.current().bytes(object);
-        return beforeMetadata != null && Arrays.equals(json, object.json())
+        if (encoding == Encoding.PROTOBUF && transformer.changesNothing()) {
+            return Protobuf.watchFrame(type, json);
+        }
+        return beforeMetadata != null && served.current().showsAsStored(object)
                 ? metadataLine(type, json)
                 : frame(type, Viewed.of(served, object, json));
     }
@@ -75,7 +77,7 @@ public final class TransformedFrames implements Frames {
 
     private byte[] line(String type, ObjectNode object) {
         if (encoding == Encoding.PROTOBUF) {
-            return Protobuf.watchFrame(type, object);
+            return Protobuf.watchFrame(type, Json.bytes(object));
         }
         ObjectNode event = Json.object().put("type", type);
         event.set("object", object);

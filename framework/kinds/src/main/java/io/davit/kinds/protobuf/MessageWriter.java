@@ -4,30 +4,31 @@ import io.davit.kinds.type.Field;
 import io.davit.kinds.type.GoType;
 import io.davit.kinds.type.StructType;
 import io.davit.kinds.type.TypeTable;
-import io.davit.model.json.Json;
-import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Writes trees of built-in objects as protobuf messages, from the last field to the first. The trees are ours: what does not fit its
- * type is a mistake of this server, an {@link IllegalArgumentException}.
+ * Writes the JSON of built-in objects as protobuf messages, from the last field to the first. The JSON is ours: what does not fit its
+ * type is a mistake of this server, an {@link IllegalArgumentException}. Values are numbers of a {@link JsonIndex}.
  */
 final class MessageWriter {
 
     private static final String SCHEMA = "io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSONSchemaProps";
 
     private final WireWriter out;
+    private final JsonIndex json;
 
-    MessageWriter(WireWriter out) {
+    MessageWriter(JsonIndex json, WireWriter out) {
+        this.json = json;
         this.out = out;
     }
 
-    void message(JsonNode object, StructType type) {
+    /** Writes the whole text that the index has read. */
+    void write(StructType type) {
+        message(JsonIndex.ROOT, type);
+    }
+
+    private void message(int object, StructType type) {
         List<Field> fields = type.declaredFields();
         for (int i = fields.size() - 1; i >= 0; i--) {
             Field field = fields.get(i);
@@ -39,81 +40,81 @@ final class MessageWriter {
                 message(object, inlined);
                 out.enclose(field.number(), before);
             } else {
-                JsonNode value = object.get(field.name());
-                if (value != null && !value.isNull()) {
+                int value = json.member(object, field.name());
+                if (value != JsonIndex.ABSENT && !json.isNull(value)) {
                     field(field.number(), field.type(), value);
                 }
             }
         }
     }
 
-    private void field(int number, GoType type, JsonNode value) {
-        switch (type) {
-            case GoType.Pointer pointer -> field(number, pointer.target(), value);
-            case GoType.Basic basic -> basic(number, basic.primitive(), value);
-            case GoType.ListOf list
-            when !list.message() -> {
-                for (int i = value.size() - 1; i >= 0; i--) {
-                    field(number, list.element(), value.path(i));
-                }
+    private void field(int number, GoType type, int value) {
+        if (type instanceof GoType.Pointer pointer) {
+            field(number, pointer.target(), value);
+        } else if (type instanceof GoType.Basic basic) {
+            basic(number, basic.primitive(), value);
+        } else if (type instanceof GoType.ListOf list && !list.message()) {
+            int[] elements = json.children(value);
+            for (int i = elements.length - 1; i >= 0; i--) {
+                field(number, list.element(), elements[i]);
             }
-            case GoType.MapOf map -> map(number, map, value);
-            default -> {
-                int before = out.size();
-                body(type, value);
-                out.enclose(number, before);
-            }
+        } else if (type instanceof GoType.MapOf map) {
+            map(number, map, value);
+        } else {
+            int before = out.size();
+            body(type, value);
+            out.enclose(number, before);
         }
     }
 
     /** The inside of a field that has a length. */
-    private void body(GoType type, JsonNode value) {
+    private void body(GoType type, int value) {
         switch (type) {
-            case GoType.Bytes _ -> out.raw(Base64.getDecoder().decode(value.asString("")));
             case StructType struct -> message(value, struct);
+            case GoType.Custom custom -> custom(custom.form(), value);
+            case GoType.Bytes _ -> out.raw(Base64.getDecoder().decode(json.text(value)));
             case GoType.ListOf _ -> {
-                for (int i = value.size() - 1; i >= 0; i--) {
-                    text(1, value.path(i).asString(""));
+                int[] elements = json.children(value);
+                for (int i = elements.length - 1; i >= 0; i--) {
+                    text(1, elements[i]);
                 }
             }
-            case GoType.Custom custom -> custom(custom.form(), value);
             default -> throw new IllegalArgumentException("protobuf has no " + type.display());
         }
     }
 
-    private void basic(int number, GoType.Primitive primitive, JsonNode value) {
+    private void basic(int number, GoType.Primitive primitive, int value) {
         switch (primitive) {
-            case STRING -> text(number, value.asString(""));
-            case BOOL -> varint(number, value.asBoolean(false) ? 1 : 0);
-            case INT32, INT64 -> varint(number, value.asLong(0));
+            case STRING -> text(number, value);
+            case BOOL -> varint(number, json.isTrue(value) ? 1 : 0);
+            case INT32, INT64 -> varint(number, json.asLong(value));
             case FLOAT64 -> {
-                out.fixed64(Double.doubleToRawLongBits(value.asDouble(0)));
+                out.fixed64(Double.doubleToRawLongBits(json.asDouble(value)));
                 out.tag(number, WireReader.FIXED64);
             }
         }
     }
 
-    private void map(int number, GoType.MapOf type, JsonNode value) {
-        List<Map.Entry<String, JsonNode>> members = new ArrayList<>(value.properties());
-        for (int i = members.size() - 1; i >= 0; i--) {
+    private void map(int number, GoType.MapOf type, int value) {
+        int[] namesAndValues = json.children(value);
+        for (int i = namesAndValues.length - 1; i > 0; i -= 2) {
             int before = out.size();
-            JsonNode member = members.get(i).getValue();
-            if (!member.isNull()) {
-                field(2, type.value(), member);
+            if (!json.isNull(namesAndValues[i])) {
+                field(2, type.value(), namesAndValues[i]);
             }
-            text(1, members.get(i).getKey());
+            text(1, namesAndValues[i - 1]);
             out.enclose(number, before);
         }
     }
 
-    private void custom(GoType.Form form, JsonNode value) {
-        if (value.isNull()) {
+    private void custom(GoType.Form form, int value) {
+        if (json.isNull(value)) {
             return;
         }
         switch (form) {
-            case TIME -> Times.write(value.asString(""), false, out);
-            case MICRO_TIME -> Times.write(value.asString(""), true, out);
-            case QUANTITY -> text(1, value.asString("0"));
+            case TIME -> Times.write(json.text(value), false, out);
+            case MICRO_TIME -> Times.write(json.text(value), true, out);
+            case QUANTITY -> text(1, value);
             case INT_OR_STRING -> intOrString(value);
             case RAW_EXTENSION, FIELDS_V1, JSON -> raw(value);
             case SCHEMA_OR_ARRAY, SCHEMA_OR_STRINGS -> schemaOrList(value);
@@ -121,49 +122,54 @@ final class MessageWriter {
         }
     }
 
-    private void intOrString(JsonNode value) {
-        text(3, value.isString() ? value.stringValue() : "");
-        varint(2, value.isString() ? 0 : value.asLong(0));
-        varint(1, value.isString() ? 1 : 0);
+    private void intOrString(int value) {
+        boolean string = json.isString(value);
+        if (string) {
+            text(3, value);
+        } else {
+            out.enclose(3, out.size());
+        }
+        varint(2, string ? 0 : json.asLong(value));
+        varint(1, string ? 1 : 0);
     }
 
-    private void raw(JsonNode value) {
+    private void raw(int value) {
         int before = out.size();
-        out.raw(Json.bytes(value));
+        json.writeJson(value, out);
         out.enclose(1, before);
     }
 
-    private void schemaOrList(JsonNode value) {
-        if (!value.isArray()) {
+    private void schemaOrList(int value) {
+        if (!json.isArray(value)) {
             schema(1, value);
             return;
         }
-        for (int i = value.size() - 1; i >= 0; i--) {
-            JsonNode element = value.path(i);
-            if (element.isString()) {
-                text(2, element.stringValue());
+        int[] elements = json.children(value);
+        for (int i = elements.length - 1; i >= 0; i--) {
+            if (json.isString(elements[i])) {
+                text(2, elements[i]);
             } else {
-                schema(2, element);
+                schema(2, elements[i]);
             }
         }
     }
 
-    private void schemaOrBool(JsonNode value) {
-        if (value instanceof ObjectNode) {
+    private void schemaOrBool(int value) {
+        if (json.isObject(value)) {
             schema(2, value);
         }
-        varint(1, value.isObject() || value.asBoolean(false) ? 1 : 0);
+        varint(1, json.isObject(value) || json.isTrue(value) ? 1 : 0);
     }
 
-    private void schema(int number, JsonNode value) {
+    private void schema(int number, int value) {
         int before = out.size();
         message(value, TypeTable.get().required(SCHEMA));
         out.enclose(number, before);
     }
 
-    private void text(int number, @Nullable String text) {
+    private void text(int number, int value) {
         int before = out.size();
-        out.text(text == null ? "" : text);
+        json.writeText(value, out);
         out.enclose(number, before);
     }
 

@@ -9,10 +9,6 @@ import io.davit.model.GroupVersionKind;
 import io.davit.model.error.ApiException;
 import io.davit.model.json.Json;
 import java.nio.ByteBuffer;
-import java.util.ArrayDeque;
-import java.util.Iterator;
-import java.util.Queue;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -29,9 +25,6 @@ public final class Protobuf {
     private static final String NO_PREFIX =
             "provided data does not appear to be a protobuf message, expected prefix [107 56 115 0]";
 
-    /** The number of the field {@code items} in every list, behind {@code metadata}. */
-    private static final int ITEMS = 2;
-
     private Protobuf() {}
 
     /** Whether objects of a kind have a protobuf form: built-in ones have, custom ones and {@code Table} have not. */
@@ -42,56 +35,35 @@ public final class Protobuf {
 
     /** An object with {@code apiVersion} and {@code kind} (a list's items need none), in its envelope. */
     public static byte[] encode(JsonNode object) {
+        return encode(Json.bytes(object));
+    }
+
+    /** The same from JSON that this server has written. */
+    public static byte[] encode(byte[] json) {
         WireWriter out = new WireWriter();
-        Envelope.open(out);
-        String apiVersion = object.path("apiVersion").asString("");
-        String kind = object.path("kind").asString("");
-        new MessageWriter(out)
-                .message(object, type(GroupVersion.parse(apiVersion).kind(kind)));
-        Envelope.close(out, apiVersion, kind);
+        write(json, out);
         return out.toBytes();
     }
 
-    /**
-     * A list in its envelope, in parts that belong together in their order. Each item is asked for when it is encoded, so that their trees are
-     * never in memory together.
-     *
-     * @param list without its items
-     * @param items their trees, of kind {@code kind}
-     */
-    public static void encodeList(
-            ObjectNode list, GroupVersionKind kind, Iterator<? extends JsonNode> items, Consumer<byte[]> parts) {
-        StructType itemType = type(kind);
-        Queue<byte[]> encoded = new ArrayDeque<>();
-        long length = 0;
-        WireWriter item = new WireWriter();
-        while (items.hasNext()) {
-            item.clear();
-            new MessageWriter(item).message(items.next(), itemType);
-            item.enclose(ITEMS, 0);
-            byte[] bytes = item.toBytes();
-            encoded.add(bytes);
-            length += bytes.length;
-        }
-        String apiVersion = list.path("apiVersion").asString("");
-        String listKind = list.path("kind").asString("");
-        WireWriter head = new WireWriter();
-        new MessageWriter(head)
-                .message(list, type(GroupVersion.parse(apiVersion).kind(listKind)));
-        Envelope.begin(head, apiVersion, listKind, length);
-        parts.accept(head.toBytes());
-        while (!encoded.isEmpty()) {
-            parts.accept(encoded.remove()); // whoever copies the parts need not have all of them twice
-        }
-        WireWriter behind = new WireWriter();
-        Envelope.open(behind);
-        parts.accept(behind.toBytes());
+    private static void write(byte[] json, WireWriter out) {
+        JsonIndex index = new JsonIndex();
+        index.read(json);
+        String apiVersion = text(index, "apiVersion");
+        String kind = text(index, "kind");
+        Envelope.open(out);
+        new MessageWriter(index, out).write(type(GroupVersion.parse(apiVersion).kind(kind)));
+        Envelope.close(out, apiVersion, kind);
     }
 
-    /** One event of a watch, {@code object} as {@link #encode} takes it: four bytes of length, then the event. */
-    public static byte[] watchFrame(String type, JsonNode object) {
+    private static String text(JsonIndex index, String field) {
+        int value = index.member(JsonIndex.ROOT, field);
+        return value == JsonIndex.ABSENT ? "" : index.text(value);
+    }
+
+    /** One event of a watch, {@code json} as {@link #encode(byte[])} takes it: four bytes of length, then the event. */
+    public static byte[] watchFrame(String type, byte[] json) {
         WireWriter out = new WireWriter();
-        out.raw(encode(object));
+        write(json, out);
         out.enclose(1, 0);
         out.enclose(2, 0);
         int before = out.size();
@@ -150,7 +122,7 @@ public final class Protobuf {
                 : said.groupVersion().kind(kind);
     }
 
-    private static StructType type(GroupVersionKind kind) {
+    static StructType type(GroupVersionKind kind) {
         @Nullable StructType type = TypeTable.get().kind(kind);
         if (type == null) {
             throw new IllegalArgumentException(kind + " has no protobuf form");

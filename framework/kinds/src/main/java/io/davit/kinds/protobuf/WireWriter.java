@@ -1,5 +1,6 @@
 package io.davit.kinds.protobuf;
 
+import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
@@ -23,10 +24,18 @@ public final class WireWriter {
         return Arrays.copyOfRange(bytes, start, bytes.length);
     }
 
+    void copyTo(ByteArrayOutputStream target) {
+        target.write(bytes, start, size());
+    }
+
     public void raw(byte[] value) {
-        reserve(value.length);
-        start -= value.length;
-        System.arraycopy(value, 0, bytes, start, value.length);
+        raw(value, 0, value.length);
+    }
+
+    void raw(byte[] source, int from, int to) {
+        reserve(to - from);
+        start -= to - from;
+        System.arraycopy(source, from, bytes, start, to - from);
     }
 
     public void text(String value) {

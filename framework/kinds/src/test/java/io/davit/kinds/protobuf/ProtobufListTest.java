@@ -6,23 +6,43 @@ import io.davit.model.GroupVersion;
 import io.davit.model.json.Json;
 import java.io.ByteArrayOutputStream;
 import java.util.List;
-import org.junit.jupiter.api.Test;
+import java.util.stream.IntStream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.node.ObjectNode;
 
 class ProtobufListTest {
 
-    @Test
-    void aListEncodedByItemsIsTheSameAsAWhole() {
+    /** The longest list is more than is kept from measuring it. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 2, 30_000})
+    void aListEncodedByItemsIsTheSameAsAWhole(int size) {
         ObjectNode list = Json.object().put("kind", "ConfigMapList").put("apiVersion", "v1");
         list.putObject("metadata").put("resourceVersion", "7");
-        List<ObjectNode> items = List.of(map("a"), map("b".repeat(300)));
+        List<ObjectNode> items =
+                IntStream.range(0, size).mapToObj(i -> map("b".repeat(300) + i)).toList();
         ByteArrayOutputStream parts = new ByteArrayOutputStream();
 
-        Protobuf.encodeList(list, new GroupVersion("", "v1").kind("ConfigMap"), items.iterator(), parts::writeBytes);
+        ProtobufList encoded = new ProtobufList(
+                list,
+                new GroupVersion("", "v1").kind("ConfigMap"),
+                items.stream().map(Json::bytes).toList());
+        assertThat(encoded.isEncoded()).isEqualTo(size < 30_000);
+        encoded.forEachRemaining(parts::writeBytes);
 
         ObjectNode whole = list.deepCopy();
         items.forEach(whole.putArray("items")::add);
         assertThat(parts.toByteArray()).isEqualTo(Protobuf.encode(whole));
+        assertThat(encoded.length()).isEqualTo(parts.size());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "a\nb\r\t\b\f", "\"},{\\", "\\", "\\n", "\u0001\n", "grüß 🎉 </a>"})
+    void textsKeepEveryCharacter(String text) {
+        ObjectNode map = map("a").put("kind", "ConfigMap").put("apiVersion", "v1");
+        map.withObjectProperty("data").put("key", text).put(text, "as a name");
+
+        assertThat(Protobuf.decode(Protobuf.encode(map)).get("data")).isEqualTo(map.get("data"));
     }
 
     private static ObjectNode map(String name) {

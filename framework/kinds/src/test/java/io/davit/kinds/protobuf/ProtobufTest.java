@@ -114,7 +114,7 @@ class ProtobufTest {
     void watchFramesBeginWithTheirLength() throws MalformedException {
         ObjectNode object =
                 (ObjectNode) Json.parse("{\"kind\":\"ConfigMap\",\"apiVersion\":\"v1\",\"metadata\":{\"name\":\"a\"}}");
-        byte[] frame = Protobuf.watchFrame("ADDED", object);
+        byte[] frame = Protobuf.watchFrame("ADDED", Json.bytes(object));
         assertThat(ByteBuffer.wrap(frame).getInt()).isEqualTo(frame.length - 4);
         WireReader event = new WireReader(frame, 4, frame.length);
         assertThat(event.field()).isEqualTo(1);

@@ -5,6 +5,7 @@ import io.davit.model.json.Unicode;
 import io.davit.storage.Entry;
 import io.davit.storage.Outcome;
 import io.davit.storage.StoreException;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Function;
@@ -23,9 +24,15 @@ public final class CachedObject {
     private static final byte ENCRYPTED = 'k';
 
     private final String key;
-    private final byte[] json;
     private final long revision;
     private final long createRevision;
+
+    /** The JSON, compressed if there is a dictionary. */
+    private final byte[] bytes;
+
+    private final @Nullable Dictionary dictionary;
+    private final int size;
+    private final int metadataOffset;
 
     /** Why there are no bytes; whoever asks for them is told. */
     private final @Nullable StoreException unreadable;
@@ -68,9 +75,29 @@ public final class CachedObject {
             String key, byte[] json, long createRevision, long revision, @Nullable StoreException unreadable) {
         this.unreadable = unreadable;
         this.key = key;
-        this.json = json;
+        this.bytes = json;
+        this.dictionary = null;
+        this.size = json.length;
+        this.metadataOffset = unreadable == null ? StoredJson.metadataOffset(json) : 0;
         this.revision = revision;
         this.createRevision = createRevision;
+    }
+
+    private CachedObject(CachedObject plain, byte[] compressed, Dictionary dictionary) {
+        this.unreadable = null;
+        this.key = plain.key;
+        this.bytes = compressed;
+        this.dictionary = dictionary;
+        this.size = plain.size;
+        this.metadataOffset = plain.metadataOffset;
+        this.revision = plain.revision;
+        this.createRevision = plain.createRevision;
+    }
+
+    /** The same state in less memory; this one where that saves less than a tenth. */
+    CachedObject compressedBy(Dictionary by) {
+        byte[] compressed = by.compress(json());
+        return compressed.length > size - size / 10 ? this : new CachedObject(this, compressed, by);
     }
 
     public String key() {
@@ -78,15 +105,19 @@ public final class CachedObject {
     }
 
     /**
-     * The bytes in the storage version, with the resourceVersion. Must not be changed.
+     * The bytes in the storage version, with the resourceVersion. Must not be changed. In a large cache each call decompresses them.
      *
      * @throws StoreException when they are encrypted, and cannot be read
      */
     public byte[] json() {
+        requireReadable();
+        return dictionary == null ? bytes : dictionary.decompress(bytes, size);
+    }
+
+    void requireReadable() {
         if (unreadable != null) {
             throw unreadable;
         }
-        return json;
     }
 
     /** Whether there are bytes; else whoever asks for them is told why not. */
@@ -94,9 +125,13 @@ public final class CachedObject {
         return unreadable == null;
     }
 
-    /** How many bytes there are. */
-    int size() {
-        return json.length;
+    /** The length of {@link #json()}. */
+    public int size() {
+        return size;
+    }
+
+    int metadataOffset() {
+        return metadataOffset;
     }
 
     public long revision() {
@@ -150,17 +185,21 @@ public final class CachedObject {
     /** The bytes as a view shows them, made once per view. */
     byte[] servedBy(ObjectView view) {
         ServedVersion known = served;
-        if (known == null || known.view != view) {
-            byte[] made = view.render(this);
-            known = new ServedVersion(view, made);
-            served = known;
+        if (known != null && known.view == view) {
+            return known.json;
         }
-        return known.json;
+        byte[] made = view.render(this);
+        if (Arrays.equals(made, json())) {
+            setShownAsStored(view);
+        } else {
+            served = new ServedVersion(view, made);
+        }
+        return made;
     }
 
     /** Whether a view is known to show the stored bytes as they are; of the views that do, the last one is known. */
     public boolean isShownAsStored(ObjectView view) {
-        return shownAsStored == view;
+        return view.rendersStored() || shownAsStored == view;
     }
 
     public void setShownAsStored(ObjectView view) {

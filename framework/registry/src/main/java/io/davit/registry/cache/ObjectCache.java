@@ -46,6 +46,7 @@ public final class ObjectCache implements AutoCloseable {
     private final StoreHistory history;
     private final String prefix;
     private final PinnedStates pinned = new PinnedStates();
+    private final Compression compression = new Compression();
     private final Set<Watcher> watchers = ConcurrentHashMap.newKeySet();
     private final Subscription subscription;
     private volatile State state;
@@ -63,7 +64,7 @@ public final class ObjectCache implements AutoCloseable {
         this.store = store;
         this.prefix = prefix;
         this.history = new StoreHistory(store, prefix);
-        Scan<CachedObject> all = store.scan(prefix, CachedObject::of);
+        Scan<CachedObject> all = store.scan(prefix, entry -> compression.add(CachedObject.of(entry)));
         CacheEvent start = new CacheEvent(all.revision(), "", null, null, System.nanoTime(), 0);
         log = new ChangeLog(start, memory, this::endThoseBehind);
         state = new State(SortedObjects.of(all.items()), start, all.revision());
@@ -361,11 +362,12 @@ public final class ObjectCache implements AutoCloseable {
         private CacheEvent apply(Change change) {
             State now = state;
             Entry entry = change.entry();
-            CachedObject object = entry == null ? null : CachedObject.of(entry);
             CachedObject before = now.objects().get(change.key());
             if (before != null) {
                 pinned.replaced(before.size());
+                compression.remove(before);
             }
+            CachedObject object = entry == null ? null : compression.add(CachedObject.of(entry));
             CacheEvent event = new CacheEvent(
                     change.revision(),
                     change.key(),

@@ -3,8 +3,7 @@ package io.davit.registry.cache;
 import java.util.List;
 
 /**
- * How objects of one resource look through one of its versions. A view that changes nothing answers {@link CachedObject#json()}
- * itself, so that its bytes are shared. A new view is made when a schema changes.
+ * How objects of one resource look through one of its versions. A new view is made when a schema changes.
  */
 public interface ObjectView {
 
@@ -30,12 +29,22 @@ public interface ObjectView {
 
     /** The bytes of an object, rendered at most once for the view last used. */
     default byte[] bytes(CachedObject object) {
-        return rendersStored() ? object.json() : object.servedBy(this);
+        return object.isShownAsStored(this) ? object.json() : object.servedBy(this);
     }
 
     /** The bytes of several objects, in their order. */
-    default List<byte[]> all(List<CachedObject> objects) {
-        return objects.stream().map(this::bytes).toList();
+    default ServedObjects all(List<CachedObject> objects) {
+        ServedObjects all = new ServedObjects(objects);
+        for (int i = 0; i < objects.size(); i++) {
+            CachedObject object = objects.get(i);
+            if (!object.isShownAsStored(this)) {
+                byte[] json = bytes(object);
+                if (!object.isShownAsStored(this)) {
+                    all.replace(i, json);
+                }
+            }
+        }
+        return all;
     }
 
     /** Whether somebody else may be asked to render, so that the caller may have to wait. */

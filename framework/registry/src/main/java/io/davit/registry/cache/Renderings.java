@@ -48,7 +48,7 @@ public final class Renderings {
 
     /** The stored bytes count, too: an entry may be the last to hold a state that has been replaced. */
     private static long cost(CachedObject object, byte[] rendered) {
-        return OVERHEAD + object.json().length + rendered.length;
+        return OVERHEAD + object.size() + rendered.length;
     }
 
     /** Both are compared as themselves. */

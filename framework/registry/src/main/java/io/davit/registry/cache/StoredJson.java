@@ -47,8 +47,8 @@ public final class StoredJson {
     }
 
     /** How long that is which {@link #withRevision} was given, where the metadata have more fields than this one. */
-    public static int lengthWithoutRevision(byte[] served, long revision) {
-        return served.length
+    public static int lengthWithoutRevision(int servedLength, long revision) {
+        return servedLength
                 - "\"resourceVersion\":\"\",".length()
                 - Long.toString(revision).length();
     }

@@ -4,6 +4,7 @@ import io.davit.model.json.Json;
 import io.davit.registry.cache.CachedObject;
 import io.davit.registry.cache.ObjectView;
 import io.davit.registry.cache.Renderings;
+import io.davit.registry.cache.ServedObjects;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -14,6 +15,9 @@ import tools.jackson.databind.node.ObjectNode;
  * converted when they are first read; of the others only that they need none of it is remembered.
  */
 final class CustomView implements ObjectView {
+
+    /** So many trees are in memory together. */
+    private static final int AT_ONCE = 100;
 
     private final VersionConverter converter;
     private final String apiVersion;
@@ -38,37 +42,42 @@ final class CustomView implements ObjectView {
     }
 
     @Override
-    public List<byte[]> all(List<CachedObject> objects) {
-        List<byte[]> all = new ArrayList<>(objects.size());
+    public ServedObjects all(List<CachedObject> objects) {
+        ServedObjects all = new ServedObjects(objects);
         List<Integer> missing = new ArrayList<>();
-        List<ObjectNode> trees = new ArrayList<>();
-        for (CachedObject object : objects) {
-            byte[] known = object.isShownAsStored(this) ? object.json() : renderings.get(object, this);
-            if (known == null) {
-                missing.add(all.size());
-                trees.add(object.tree());
-                all.add(object.json());
-            } else {
-                all.add(known);
+        for (int i = 0; i < objects.size(); i++) {
+            CachedObject object = objects.get(i);
+            if (!object.isShownAsStored(this)) {
+                byte[] known = renderings.get(object, this);
+                if (known == null) {
+                    missing.add(i);
+                } else {
+                    all.replace(i, known);
+                }
             }
         }
-        if (!missing.isEmpty()) {
-            List<ObjectNode> shown = converter.fromStored(trees, apiVersion);
-            for (int i = 0; i < missing.size(); i++) {
-                int at = missing.get(i);
-                all.set(at, remember(objects.get(at), Json.bytes(shown.get(i))));
-            }
+        // A conversion webhook is called once for a list.
+        int step = waits() ? missing.size() : AT_ONCE;
+        for (int from = 0; from < missing.size(); from += step) {
+            convert(objects, missing.subList(from, Math.min(from + step, missing.size())), all);
         }
         return all;
     }
 
-    private byte[] remember(CachedObject object, byte[] rendered) {
-        if (Arrays.equals(rendered, object.json())) {
-            object.setShownAsStored(this);
-            return object.json();
+    private void convert(List<CachedObject> objects, List<Integer> indexes, ServedObjects into) {
+        List<ObjectNode> trees =
+                indexes.stream().map(index -> objects.get(index).tree()).toList();
+        List<ObjectNode> shown = converter.fromStored(trees, apiVersion);
+        for (int i = 0; i < indexes.size(); i++) {
+            CachedObject object = objects.get(indexes.get(i));
+            byte[] rendered = Json.bytes(shown.get(i));
+            if (Arrays.equals(rendered, object.json())) {
+                object.setShownAsStored(this);
+            } else {
+                renderings.put(object, this, rendered);
+                into.replace(indexes.get(i), rendered);
+            }
         }
-        renderings.put(object, this, rendered);
-        return rendered;
     }
 
     @Override

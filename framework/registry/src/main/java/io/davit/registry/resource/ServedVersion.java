@@ -5,6 +5,7 @@ import io.davit.kinds.Strategy;
 import io.davit.model.GroupResource;
 import io.davit.model.json.Json;
 import io.davit.registry.cache.CachedObject;
+import io.davit.registry.cache.ServedObjects;
 import java.util.List;
 import java.util.Map;
 
@@ -38,8 +39,13 @@ public record ServedVersion(
     }
 
     /** The bytes of several objects, in their order; what must be converted is converted together. */
-    public List<byte[]> bytes(List<CachedObject> objects) {
+    public ServedObjects bytes(List<CachedObject> objects) {
         return codec.view().all(objects);
+    }
+
+    /** Whether {@link #bytes} has answered the stored bytes of this object, and so will again. */
+    public boolean showsAsStored(CachedObject object) {
+        return object.isShownAsStored(codec.view());
     }
 
     /** The values of an object that field selectors may name, by their labels. */

@@ -2,8 +2,12 @@ package io.davit.registry.write;
 
 import io.davit.model.json.Json;
 import io.davit.model.meta.Meta;
+import io.davit.registry.cache.CachedObject;
+import io.davit.registry.cache.ObjectView;
 import io.davit.registry.cache.StoredJson;
 import io.davit.registry.resource.ServedVersion;
+import io.davit.registry.resource.StoredResource;
+import java.util.Arrays;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Bytes for the answers to writes. */
@@ -13,10 +17,25 @@ final class Answers {
 
     /** The object just stored, as its request's version shows it; converted only where that is not the stored form. */
     static byte[] stored(ServedVersion served, ObjectNode working, byte[] stored, long revision) {
-        if (served.codec().view().rendersStored()) {
-            return StoredJson.withRevision(stored, revision);
+        ObjectView view = served.codec().view();
+        if (!view.rendersStored()) {
+            ObjectNode answer = served.codec().answer(working, stored);
+            if (!Arrays.equals(Json.bytes(answer), stored)) {
+                return bytes(answer, Long.toString(revision));
+            }
+            markShownAsStored(served, Meta.of(working), revision);
         }
-        return unstored(served, working, stored, Long.toString(revision));
+        return StoredJson.withRevision(stored, revision);
+    }
+
+    /** Spares the first reader of this state the same comparison. */
+    private static void markShownAsStored(ServedVersion served, Meta meta, long revision) {
+        StoredResource resource = served.stored();
+        CachedObject cached =
+                resource.isCached() ? resource.cache().get(resource.key(meta.namespace(), meta.name())) : null;
+        if (cached != null && cached.revision() == revision) {
+            cached.setShownAsStored(served.codec().view());
+        }
     }
 
     /** What was only tried: {@code stored} is what would have been stored. */

@@ -186,7 +186,7 @@ final class Update extends WriteSteps {
     }
 
     private boolean isUnchanged() {
-        if (bytes.length != StoredJson.lengthWithoutRevision(current.json(), current.revision())) {
+        if (bytes.length != StoredJson.lengthWithoutRevision(current.size(), current.revision())) {
             return false; // most updates: they need not be parsed for it
         }
         ObjectNode stored = current.tree();
@@ -223,9 +223,11 @@ final class Update extends WriteSteps {
             json = served.bytes(current);
         } else if (options.dryRun()) {
             json = Answers.unstored(served, object, bytes, Long.toString(revision));
-        } else {
+        } else if (isFinished()) {
             // what an update has deleted keeps the version it was last stored with
-            json = Answers.stored(served, object, bytes, isFinished() ? current.revision() : revision);
+            json = Answers.unstored(served, object, bytes, Long.toString(current.revision()));
+        } else {
+            json = Answers.stored(served, object, bytes, revision);
         }
         return new Written(json, false);
     }

@@ -7,6 +7,7 @@ import io.davit.operator.runtime.watch.Key;
 import io.davit.operator.runtime.watch.Reflector;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.PartialObjectMetadata;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -62,12 +63,17 @@ final class MetadataWatch implements AutoCloseable {
         reduced.setNamespace(shared(full.getNamespace()));
         reduced.setUid(full.getUid());
         reduced.setResourceVersion(full.getResourceVersion());
-        reduced.setOwnerReferences(full.getOwnerReferences());
-        reduced.setFinalizers(full.getFinalizers());
+        reduced.setOwnerReferences(small(full.getOwnerReferences()));
+        reduced.setFinalizers(small(full.getFinalizers()));
         reduced.setDeletionTimestamp(full.getDeletionTimestamp());
         PartialObjectMetadata small = new PartialObjectMetadata();
         small.setMetadata(reduced);
         return small;
+    }
+
+    /** One list for all objects that have no elements. */
+    private static <T> List<T> small(@Nullable List<T> elements) {
+        return elements == null || elements.isEmpty() ? List.of() : elements;
     }
 
     /** One text for all objects of a namespace. */

@@ -1,0 +1,244 @@
+package io.davit.kinds.protobuf;
+
+import io.davit.model.json.Json;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Where the values of a JSON text are, so that they can be copied without building a tree. The text must be valid, as all is that this server has
+ * written.
+ *
+ * <p>Values are numbered in the order in which they begin; the whole text is {@link #ROOT}. A member of an object is two values: its name, then its value.
+ */
+final class JsonIndex {
+
+    static final int ROOT = 0;
+    static final int ABSENT = -1;
+
+    private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+    private static final long EACH_BYTE = 0x0101010101010101L;
+
+    /* For each value: its first byte, the byte behind it, and the number of the first value that is not part of it. */
+    private int[] starts = new int[128];
+    private int[] ends = new int[128];
+    private int[] nexts = new int[128];
+
+    /** Whether a string has escapes. */
+    private boolean[] escaped = new boolean[128];
+
+    private byte[] json = new byte[0];
+    private int count;
+
+    /** Room for a string without its escapes. */
+    private byte[] plain = new byte[0];
+
+    /** Forgets the text before. */
+    void read(byte[] text) {
+        json = text;
+        count = 0;
+        int open = ABSENT; // while a container is open, its place in nexts holds the container around it
+        for (int at = 0; at < text.length; ) {
+            switch (text[at]) {
+                case '{', '[' -> {
+                    int container = begin(at++);
+                    nexts[container] = open;
+                    open = container;
+                }
+                case '}', ']' -> {
+                    int closed = open;
+                    open = nexts[closed];
+                    end(closed, ++at);
+                }
+                case '"' -> at = string(at);
+                case ',', ':', ' ', '\n', '\r', '\t' -> at++;
+                default -> at = literal(at);
+            }
+        }
+    }
+
+    private int string(int from) {
+        int value = begin(from);
+        int at = quoteOrEscape(from + 1);
+        while (json[at] != '"') {
+            escaped[value] = true;
+            at = quoteOrEscape(at + 2);
+        }
+        return end(value, at + 1);
+    }
+
+    /** The position of the next quote or backslash. Eight bytes are compared at a time. */
+    private int quoteOrEscape(int from) {
+        int at = from;
+        for (; at + Long.BYTES <= json.length; at += Long.BYTES) {
+            long bytes = (long) LONGS.get(json, at);
+            long found = firstZero(bytes ^ (EACH_BYTE * '"')) | firstZero(bytes ^ (EACH_BYTE * '\\'));
+            if (found != 0) {
+                return at + Long.numberOfTrailingZeros(found) / Byte.SIZE;
+            }
+        }
+        while (json[at] != '"' && json[at] != '\\') {
+            at++;
+        }
+        return at;
+    }
+
+    /** The lowest bit of the result is in the lowest byte that is zero; 0 if none is. */
+    private static long firstZero(long bytes) {
+        return (bytes - EACH_BYTE) & ~bytes & (EACH_BYTE << 7);
+    }
+
+    private int literal(int from) {
+        int at = from;
+        while (at < json.length && json[at] > ' ' && json[at] != ',' && json[at] != '}' && json[at] != ']') {
+            at++;
+        }
+        return end(begin(from), Math.max(at, from + 1));
+    }
+
+    private int begin(int at) {
+        if (count == starts.length) {
+            starts = Arrays.copyOf(starts, 2 * count);
+            ends = Arrays.copyOf(ends, 2 * count);
+            nexts = Arrays.copyOf(nexts, 2 * count);
+            escaped = Arrays.copyOf(escaped, 2 * count);
+        }
+        starts[count] = at;
+        escaped[count] = false;
+        return count++;
+    }
+
+    private int end(int value, int at) {
+        ends[value] = at;
+        nexts[value] = count;
+        return at;
+    }
+
+    boolean isObject(int value) {
+        return json[starts[value]] == '{';
+    }
+
+    boolean isArray(int value) {
+        return json[starts[value]] == '[';
+    }
+
+    boolean isString(int value) {
+        return json[starts[value]] == '"';
+    }
+
+    boolean isTrue(int value) {
+        return json[starts[value]] == 't';
+    }
+
+    boolean isNull(int value) {
+        return json[starts[value]] == 'n';
+    }
+
+    /** The value of a member whose name is ASCII; {@link #ABSENT} where there is none. */
+    int member(int object, String name) {
+        if (isObject(object)) {
+            for (int key = object + 1; key < nexts[object]; key = nexts[key + 1]) {
+                if (isText(key, name)) {
+                    return key + 1;
+                }
+            }
+        }
+        return ABSENT;
+    }
+
+    private boolean isText(int string, String ascii) {
+        int from = starts[string] + 1;
+        if (ends[string] - 1 - from != ascii.length()) {
+            return false;
+        }
+        for (int i = 0; i < ascii.length(); i++) {
+            if (json[from + i] != ascii.charAt(i)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** The elements of an array; of an object, names and values in turns. */
+    int[] children(int container) {
+        int size = 0;
+        for (int child = container + 1; child < nexts[container]; child = nexts[child]) {
+            size++;
+        }
+        int[] children = new int[size];
+        for (int i = 0, child = container + 1; i < size; i++, child = nexts[child]) {
+            children[i] = child;
+        }
+        return children;
+    }
+
+    /** A string's content, or a number or truth value as it is written. Empty for null. */
+    String text(int value) {
+        if (escaped[value]) {
+            return parse(value).stringValue();
+        }
+        int quote = isString(value) ? 1 : 0;
+        int length = isNull(value) ? 0 : ends[value] - starts[value] - 2 * quote;
+        return new String(json, starts[value] + quote, length, StandardCharsets.UTF_8);
+    }
+
+    /** Zero for what is no number. */
+    long asLong(int value) {
+        try {
+            return Long.parseLong(text(value));
+        } catch (NumberFormatException e) {
+            return parse(value).asLong(0);
+        }
+    }
+
+    double asDouble(int value) {
+        return parse(value).asDouble(0);
+    }
+
+    /** Writes {@link #text} in UTF-8. */
+    void writeText(int value, WireWriter out) {
+        if (!isString(value)) {
+            out.text(text(value));
+        } else if (!escaped[value]) {
+            out.raw(json, starts[value] + 1, ends[value] - 1);
+        } else if (!writeUnescaped(value, out)) {
+            out.text(text(value));
+        }
+    }
+
+    /** For the usual escapes, as in the lines of a file. False, and nothing written, where the string has one with a code. */
+    private boolean writeUnescaped(int string, WireWriter out) {
+        int from = starts[string] + 1;
+        if (plain.length < ends[string] - from) {
+            plain = new byte[ends[string] - from];
+        }
+        int length = 0;
+        while (true) {
+            int to = quoteOrEscape(from);
+            System.arraycopy(json, from, plain, length, to - from);
+            length += to - from;
+            if (json[to] == '"') {
+                out.raw(plain, 0, length);
+                return true;
+            }
+            int known = "nrtbf\"\\/".indexOf(json[to + 1]);
+            if (known < 0) {
+                return false;
+            }
+            plain[length++] = (byte) "\n\r\t\b\f\"\\/".charAt(known);
+            from = to + 2;
+        }
+    }
+
+    /** Writes a value as the JSON that it is. */
+    void writeJson(int value, WireWriter out) {
+        out.raw(json, starts[value], ends[value]);
+    }
+
+    private JsonNode parse(int value) {
+        return Json.parse(Arrays.copyOfRange(json, starts[value], ends[value]));
+    }
+}

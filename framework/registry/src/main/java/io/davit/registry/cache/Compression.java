@@ -1,0 +1,60 @@
+package io.davit.registry.cache;
+
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Decides which objects of a cache are kept compressed: those that are written while the cache is large. */
+final class Compression {
+
+    /** A cache whose objects have no more bytes than this compresses none. */
+    static final long THRESHOLD = 8L << 20;
+
+    private static final Logger LOG = System.getLogger(Compression.class.getName());
+
+    /** Writers wait for the training, which takes about 30 ms with so many bytes. */
+    private static final int TRAINING_BYTES = 256 * 1024;
+
+    private static final int LONGEST_SAMPLE = 8 * 1024;
+
+    private final List<byte[]> samples = new ArrayList<>();
+    private int sampled;
+    private long bytes;
+    private @Nullable Dictionary dictionary;
+
+    /** Counts an object that enters the cache, and returns the form in which to keep it. */
+    synchronized CachedObject add(CachedObject object) {
+        bytes += object.size();
+        if (bytes <= THRESHOLD || !object.isReadable()) {
+            return object;
+        }
+        if (sampled < TRAINING_BYTES) {
+            sample(object.json());
+        }
+        return dictionary == null ? object : object.compressedBy(dictionary);
+    }
+
+    synchronized void remove(CachedObject object) {
+        bytes -= object.size();
+    }
+
+    private void sample(byte[] json) {
+        byte[] sample = Arrays.copyOf(json, Math.min(json.length, LONGEST_SAMPLE));
+        samples.add(sample);
+        sampled += sample.length;
+        if (sampled >= TRAINING_BYTES) {
+            try {
+                dictionary = Dictionary.trainedOn(samples);
+            } catch (LinkageError e) {
+                LOG.log(
+                        Level.WARNING,
+                        "objects are kept uncompressed and take more memory: Zstandard cannot be loaded: {0}",
+                        e.getMessage());
+            }
+            samples.clear();
+        }
+    }
+}

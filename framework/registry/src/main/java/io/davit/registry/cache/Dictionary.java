@@ -1,0 +1,80 @@
+package io.davit.registry.cache;
+
+import com.github.luben.zstd.Zstd;
+import com.github.luben.zstd.ZstdCompressCtx;
+import com.github.luben.zstd.ZstdDecompressCtx;
+import com.github.luben.zstd.ZstdDictCompress;
+import com.github.luben.zstd.ZstdDictDecompress;
+import java.lang.ref.Cleaner;
+import java.lang.ref.Reference;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+
+/**
+ * A Zstandard dictionary for the objects of one resource. They repeat each other far more than themselves, so it makes them both smaller and
+ * quicker to read. Its native memory is freed when no object needs it any more.
+ */
+final class Dictionary {
+
+    private static final int SIZE = 16 * 1024;
+    private static final int LEVEL = 1;
+    private static final Cleaner CLEANER = Cleaner.create();
+
+    private final Contexts contexts;
+
+    private Dictionary(byte[] content) {
+        contexts = new Contexts(content);
+        CLEANER.register(this, contexts::close);
+    }
+
+    static Dictionary trainedOn(List<byte[]> samples) {
+        byte[] content = new byte[SIZE];
+        long size = Zstd.trainFromBuffer(samples.toArray(byte[][]::new), content, false, LEVEL);
+        // Training can fail, as on samples with nothing in common. Any bytes are a valid dictionary.
+        return new Dictionary(Zstd.isError(size) ? samples.getFirst() : Arrays.copyOf(content, (int) size));
+    }
+
+    synchronized byte[] compress(byte[] plain) {
+        return contexts.writer.compress(plain);
+    }
+
+    /** @param size of the bytes that were compressed */
+    byte[] decompress(byte[] compressed, int size) {
+        ZstdDecompressCtx reader = contexts.takeReader();
+        try {
+            return reader.decompress(compressed, size);
+        } finally {
+            contexts.idleReaders.add(reader);
+            Reference.reachabilityFence(this);
+        }
+    }
+
+    /** The native state. A context serves one thread at a time. */
+    private static final class Contexts {
+
+        private final ZstdDictCompress forWriting;
+        private final ZstdDictDecompress forReading;
+        private final ZstdCompressCtx writer;
+        private final Queue<ZstdDecompressCtx> idleReaders = new ConcurrentLinkedQueue<>();
+
+        Contexts(byte[] content) {
+            forWriting = new ZstdDictCompress(content, LEVEL);
+            forReading = new ZstdDictDecompress(content);
+            writer = new ZstdCompressCtx().loadDict(forWriting).setDictID(false);
+        }
+
+        ZstdDecompressCtx takeReader() {
+            ZstdDecompressCtx idle = idleReaders.poll();
+            return idle == null ? new ZstdDecompressCtx().loadDict(forReading) : idle;
+        }
+
+        void close() {
+            writer.close();
+            idleReaders.forEach(ZstdDecompressCtx::close);
+            forWriting.close();
+            forReading.close();
+        }
+    }
+}
