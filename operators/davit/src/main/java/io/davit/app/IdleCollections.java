@@ -8,23 +8,27 @@ import java.time.Duration;
 
 /**
  * Has G1 collect when the process has become idle, so that memory goes back to the system. Each collection takes processor time, so there are a few
- * after the start and after other work, and none while nothing happens.
+ * after the start and after other work, and none while nothing happens. It also tells {@link HeapRoom} how busy the process is.
  */
 final class IdleCollections {
 
     private static final String INTERVAL = "G1PeriodicGCInterval";
-    private static final String LEAST_FREE = "MinHeapFreeRatio";
-    private static final String MOST_FREE = "MaxHeapFreeRatio";
     private static final Duration AFTER_START = Duration.ofSeconds(2);
     private static final Duration AFTER_WORK = Duration.ofSeconds(10);
     private static final Duration START = Duration.ofSeconds(6);
-    private static final Duration BETWEEN_CHECKS = Duration.ofSeconds(5);
+    private static final Duration BETWEEN_CHECKS = Duration.ofSeconds(1);
 
     /** After so many checks without work, there has been time to collect. */
-    private static final int CHECKS = 9;
+    private static final int CHECKS = 45;
+
+    private static final int CHECKS_AFTER_START = 6;
 
     /** Allocating more bytes than this in so many checks is work. */
     private static final long WORK = 32 << 20;
+
+    /* By the bytes allocated since the last check, the process is busy, quiet, or in between. */
+    private static final long BUSY = 24 << 20;
+    private static final long QUIET = 2 << 20;
 
     private IdleCollections() {}
 
@@ -47,19 +51,26 @@ final class IdleCollections {
     }
 
     private static void follow(HotSpotDiagnosticMXBean jvm, ThreadMXBean threads) throws InterruptedException {
+        HeapRoom room = new HeapRoom(jvm);
         jvm.setVMOption(INTERVAL, Long.toString(AFTER_START.toMillis()));
         Thread.sleep(START);
-        // The last collections leave hardly any room. Under load that would have G1 look for garbage all the time.
-        String room = jvm.getVMOption(MOST_FREE).getValue();
-        jvm.setVMOption(MOST_FREE, jvm.getVMOption(LEAST_FREE).getValue());
-        Thread.sleep(START);
-        jvm.setVMOption(MOST_FREE, room);
         long checked = threads.getTotalThreadAllocatedBytes();
-        for (int left = 0; ; left--) {
+        long lastCheck = checked;
+        boolean collecting = true;
+        for (int left = CHECKS_AFTER_START; ; left--) {
             long allocated = threads.getTotalThreadAllocatedBytes();
+            if (allocated - lastCheck > BUSY) {
+                room.forWork();
+            } else if (collecting && allocated - lastCheck < QUIET) {
+                room.tight();
+            } else {
+                room.usual();
+            }
+            lastCheck = allocated;
             boolean worked = allocated - checked > WORK;
             if (worked || left == 0) {
                 jvm.setVMOption(INTERVAL, worked ? Long.toString(AFTER_WORK.toMillis()) : "0");
+                collecting = worked;
                 checked = allocated;
                 left = CHECKS;
             }

@@ -1,0 +1,62 @@
+package io.davit.app;
+
+import com.sun.management.HotSpotDiagnosticMXBean;
+import java.lang.ref.Reference;
+
+/**
+ * How much of the heap is kept free. G1 knows only percentages, which leave a small heap no room for its young generation: a busy server would then be
+ * a third slower.
+ */
+final class HeapRoom {
+
+    private static final String LEAST_FREE = "MinHeapFreeRatio";
+    private static final String MOST_FREE = "MaxHeapFreeRatio";
+    private static final int TIGHT = 10;
+
+    /** The bytes that are free at least during work. */
+    private static final int ROOM = 96 << 20;
+
+    private static final int REGION = 1 << 20;
+
+    private final HotSpotDiagnosticMXBean jvm;
+    private final int least;
+    private final int most;
+
+    HeapRoom(HotSpotDiagnosticMXBean jvm) {
+        this.jvm = jvm;
+        this.least = Integer.parseInt(jvm.getVMOption(LEAST_FREE).getValue());
+        this.most = Integer.parseInt(jvm.getVMOption(MOST_FREE).getValue());
+    }
+
+    /** The next collections leave hardly any room. Under load that would have G1 look for garbage all the time. */
+    void tight() {
+        keepFree(TIGHT, TIGHT);
+    }
+
+    /** As the JVM's flags say. */
+    void usual() {
+        keepFree(least, most);
+    }
+
+    void forWork() {
+        Runtime runtime = Runtime.getRuntime();
+        long size = runtime.totalMemory();
+        int percent = (int) (100L * ROOM / (size - runtime.freeMemory() + ROOM));
+        keepFree(Math.max(least, percent), Math.max(most, percent));
+        if (size < ROOM + ROOM / 4 && runtime.maxMemory() > 4L * ROOM) {
+            grow();
+        }
+    }
+
+    /** The percentages count only after a search for old garbage, which may never come. Arrays of half a region make the heap grow at once. */
+    private static void grow() {
+        byte[][] regions = new byte[ROOM / REGION][REGION / 2];
+        Reference.reachabilityFence(regions);
+    }
+
+    private void keepFree(int leastPercent, int mostPercent) {
+        jvm.setVMOption(LEAST_FREE, "0"); // it must never be greater than the other
+        jvm.setVMOption(MOST_FREE, Integer.toString(mostPercent));
+        jvm.setVMOption(LEAST_FREE, Integer.toString(leastPercent));
+    }
+}
