@@ -17,26 +17,30 @@ public final class NodeState {
     private final Node node;
     private final Map<String, String> labels;
     private final List<Taint> taints;
-    private final Map<String, Long> allocatable;
+    private final Amounts allocatable;
     private final boolean unschedulable;
     private final Map<String, Long> images;
     private final NodeState origin;
     private final Map<String, PodDemand> pods = new LinkedHashMap<>();
     private final Map<String, PodDemand> nominated;
-    private final Map<String, Long> requested = new HashMap<>();
-    private final Map<String, Long> weights = new HashMap<>();
+    private final Amounts requested;
+    private final Amounts weights;
 
     public NodeState(Node node, Collection<PodDemand> pods) {
         this.node = node;
         this.labels = Objects.requireNonNullElse(node.getMetadata().getLabels(), Map.of());
-        this.taints = node.getSpec() == null ? List.of() : node.getSpec().getTaints();
-        this.allocatable = new HashMap<>(Requests.amounts(
-                node.getStatus() == null ? null : node.getStatus().getAllocatable()));
+        this.taints =
+                node.getSpec() == null ? List.of() : List.copyOf(node.getSpec().getTaints());
+        this.allocatable = new Amounts()
+                .add(Requests.amounts(
+                        node.getStatus() == null ? null : node.getStatus().getAllocatable()));
         this.unschedulable =
                 node.getSpec() != null && Boolean.TRUE.equals(node.getSpec().getUnschedulable());
         this.images = images(node);
         this.origin = this;
         this.nominated = new LinkedHashMap<>();
+        this.requested = new Amounts();
+        this.weights = new Amounts();
         pods.forEach(this::add);
     }
 
@@ -50,8 +54,8 @@ public final class NodeState {
         this.origin = other.origin;
         this.nominated = other.nominated;
         this.pods.putAll(other.pods);
-        this.requested.putAll(other.requested);
-        this.weights.putAll(other.weights);
+        this.requested = other.requested.copy();
+        this.weights = other.weights.copy();
     }
 
     private static Map<String, Long> images(Node node) {
@@ -62,7 +66,7 @@ public final class NodeState {
                     .forEach(image -> image.getNames()
                             .forEach(name -> images.put(name, Objects.requireNonNullElse(image.getSizeBytes(), 0L))));
         }
-        return images;
+        return Map.copyOf(images);
     }
 
     /** The same node, to try out what would be with other pods. */
@@ -105,17 +109,21 @@ public final class NodeState {
         return pods.values();
     }
 
+    public int podCount() {
+        return pods.size();
+    }
+
     /** The size of each image that is there, by its names. */
     public Map<String, Long> images() {
         return images;
     }
 
     public long allocatable(String resource) {
-        return allocatable.getOrDefault(resource, 0L);
+        return allocatable.of(resource);
     }
 
     public long requested(String resource) {
-        return requested.getOrDefault(resource, 0L);
+        return requested.of(resource);
     }
 
     /** What is left of a resource. */
@@ -125,21 +133,21 @@ public final class NodeState {
 
     /** What is requested where each container counts for something. */
     public long weight(String resource) {
-        return weights.getOrDefault(resource, 0L);
+        return weights.of(resource);
     }
 
     public void add(PodDemand pod) {
         remove(pod.uid());
         pods.put(pod.uid(), pod);
-        pod.requests().forEach((resource, amount) -> requested.merge(resource, amount, Long::sum));
-        pod.weights().forEach((resource, amount) -> weights.merge(resource, amount, Long::sum));
+        requested.add(pod.requests());
+        weights.add(pod.weights());
     }
 
     public void remove(String uid) {
         PodDemand gone = pods.remove(uid);
         if (gone != null) {
-            gone.requests().forEach((resource, amount) -> requested.merge(resource, -amount, Long::sum));
-            gone.weights().forEach((resource, amount) -> weights.merge(resource, -amount, Long::sum));
+            requested.subtract(gone.requests());
+            weights.subtract(gone.weights());
         }
     }
 

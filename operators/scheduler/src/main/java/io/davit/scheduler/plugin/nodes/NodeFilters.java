@@ -102,7 +102,7 @@ public final class NodeFilters {
         requests.values().removeIf(amount -> amount <= 0);
         requests.keySet().removeAll(ignored);
         return node -> {
-            boolean tooMany = node.pods().size() + 1 > node.allocatable(PODS);
+            boolean tooMany = node.podCount() + 1 > node.allocatable(PODS);
             boolean tooMuch = false;
             for (Map.Entry<String, Long> each : requests.entrySet()) {
                 tooMuch |= each.getValue() > node.free(each.getKey());

@@ -74,20 +74,23 @@ public final class NodeScores {
 
     /** What is left of the node, in percent, or what is used of it. */
     public static long[] packed(PodDemand pod, List<NodeState> nodes, Packing packing) {
-        return Score.each(nodes, node -> {
-            long sum = 0;
-            int weights = 0;
-            for (Map.Entry<String, Integer> each : packing.weights().entrySet()) {
-                long all = node.allocatable(each.getKey());
+        long[] sums = new long[nodes.size()];
+        int[] weights = new int[nodes.size()];
+        packing.weights().forEach((resource, weight) -> {
+            long asked = pod.weights().getOrDefault(resource, 0L);
+            for (int i = 0; i < sums.length; i++) {
+                NodeState node = nodes.get(i);
+                long all = node.allocatable(resource);
                 if (all > 0) {
-                    long used = node.weight(each.getKey()) + pod.weights().getOrDefault(each.getKey(), 0L);
+                    long used = node.weight(resource) + asked;
                     long counted = packing.full() ? Math.min(used, all) : Math.max(all - used, 0);
-                    sum += (long) ((double) counted * Score.MOST / all) * each.getValue();
-                    weights += each.getValue();
+                    sums[i] += (long) ((double) counted * Score.MOST / all) * weight;
+                    weights[i] += weight;
                 }
             }
-            return weights == 0 ? 0 : sum / weights;
         });
+        Arrays.setAll(sums, i -> weights[i] == 0 ? 0 : sums[i] / weights[i]);
+        return sums;
     }
 
     /** Nodes that have the images already are better, unless these are small, or few nodes have them. */
@@ -124,9 +127,11 @@ public final class NodeScores {
     /** Whether the pod brings the use of cpu and memory closer together. */
     public static long[] balanced(PodDemand pod, List<NodeState> nodes, ClusterState cluster) {
         boolean asks = COMPARED.stream().anyMatch(resource -> pod.requests().getOrDefault(resource, 0L) > 0);
+        if (!asks) {
+            return new long[nodes.size()];
+        }
         return Score.each(
-                nodes,
-                node -> asks ? Score.MOST / 2 + (Score.MOST / 2 + balance(node, pod) - balance(node, null)) / 2 : 0);
+                nodes, node -> Score.MOST / 2 + (Score.MOST / 2 + balance(node, pod) - balance(node, null)) / 2);
     }
 
     private static long balance(NodeState node, @Nullable PodDemand more) {

@@ -62,6 +62,9 @@ public final class TopologyScores {
         List<DomainPods> counts = constraints.stream()
                 .map(each -> DomainPods.of(pod, each, constraints, cluster))
                 .toList();
+        double[] weights = counts.stream()
+                .mapToDouble(each -> Math.log(each.domains().size() + 2.0))
+                .toArray();
         long[] sums = Score.each(nodes, node -> {
             double sum = 0;
             for (int i = 0; i < counts.size(); i++) {
@@ -70,8 +73,7 @@ public final class TopologyScores {
                 if (domain == null) {
                     return UNKNOWN;
                 }
-                DomainPods pods = counts.get(i);
-                sum += pods.in(domain) * Math.log(pods.domains().size() + 2.0) + constraint.getMaxSkew() - 1;
+                sum += counts.get(i).in(domain) * weights[i] + constraint.getMaxSkew() - 1;
             }
             return Math.round(sum);
         });
