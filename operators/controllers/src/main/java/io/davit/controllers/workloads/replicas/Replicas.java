@@ -21,6 +21,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
 /**
@@ -31,6 +32,13 @@ import java.util.stream.Stream;
 public final class Replicas<T extends HasMetadata> implements Controller {
 
     private static final int MOST_AT_ONCE = 500;
+
+    /*
+     * Each change of a pod has all its siblings counted again. After counting a large set the controller rests, so that the next count takes in many
+     * changes: otherwise it would keep a processor busy while the pods start.
+     */
+    private static final int LARGE = 500;
+    private static final Duration REST_FOR_EACH_POD = Duration.ofNanos(50_000);
 
     private final String name;
     private final String source;
@@ -104,6 +112,9 @@ public final class Replicas<T extends HasMetadata> implements Controller {
             }
             if (failure.isPresent()) {
                 throw failure.get().cause();
+            }
+            if (all.size() > LARGE && all.size() == form.spec(owner).getReplicas()) {
+                LockSupport.parkNanos(REST_FOR_EACH_POD.multipliedBy(all.size()).toNanos());
             }
             return status.nextAvailable()
                     .map(time -> Next.after(Duration.between(now, time)))
