@@ -61,13 +61,11 @@ public final class WorkloadsBench {
         awaitNodes();
         Pods pods = new Pods(client, NAMESPACE);
         int few = Math.min(WARM_UP, scale.pods());
-        pods.onlyCreated("warm-bare", few);
         pods.ready("warm", few);
         long empty = weighs() ? server.liveHeap() : 0;
         progress.println("  %d pods".formatted(scale.pods()));
-        double bare = pods.onlyCreated("bare", scale.pods());
         double ready = pods.ready("pod", scale.pods());
-        line("pods created and ready, per s", ready, "%.2f× of those only created".formatted(ready / bare));
+        line("pods created and ready, per s, the first ones", ready, "while the JVM compiles");
         double one = median();
         line("a Deployment of 1 replica is available, s", one, "");
         progress.println("  a Deployment of %d".formatted(scale.replicas()));
@@ -86,6 +84,11 @@ public final class WorkloadsBench {
                     (server.liveHeap() - empty) / 1024.0 / all,
                     "with its Events and recent past");
         }
+        progress.println("  %d more pods".formatted(3 * scale.pods()));
+        pods.ready("more", scale.pods());
+        double later = pods.ready("later", scale.pods());
+        double bare = pods.onlyCreated("bare", scale.pods());
+        line("pods created and ready, per s, later", later, "%.2f× of those only created".formatted(later / bare));
         return table.toString();
     }
 
