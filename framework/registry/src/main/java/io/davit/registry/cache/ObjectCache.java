@@ -213,21 +213,18 @@ public final class ObjectCache implements AutoCloseable {
         }
     }
 
+    /** The log may move on during the replay. Its events stay linked, so the watcher still starts where the replay ends. */
     private Watcher place(long from, Runnable wake) {
         Replay older = new Replay(REPLAYS);
         try {
-            long after = from;
-            while (true) {
-                CacheEvent at = log.oldest();
-                if (after >= at.revision()) {
-                    for (CacheEvent next = at.next(); next != null && next.revision() <= after; next = at.next()) {
-                        at = next;
-                    }
-                    return new Watcher(this, older, at, from, wake);
-                }
-                history.replay(after, at.revision(), older);
-                after = at.revision();
+            CacheEvent at = log.oldest();
+            if (from < at.revision()) {
+                history.replay(from, at.revision(), older);
             }
+            for (CacheEvent next = at.next(); next != null && next.revision() <= from; next = at.next()) {
+                at = next;
+            }
+            return new Watcher(this, older, at, from, wake);
         } catch (RuntimeException e) {
             older.close();
             throw e;

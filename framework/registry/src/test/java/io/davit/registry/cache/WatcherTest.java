@@ -4,9 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.davit.registry.metrics.Metrics;
+import io.davit.storage.ForwardingStore;
 import io.davit.storage.Outcome;
+import io.davit.storage.Store;
+import io.davit.storage.Subscription;
+import io.davit.storage.WatchListener;
 import io.davit.storage.memory.MemoryStore;
 import java.nio.charset.StandardCharsets;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 class WatcherTest {
@@ -113,6 +118,39 @@ class WatcherTest {
             assertThat(ofFew.fellBehind()).isFalse();
             assertThat(ofFew.next()).isNotNull();
         }
+    }
+
+    @Test
+    void resumesAfterOneReplayThoughTheLogMovesOnMeanwhile() {
+        AtomicInteger watches = new AtomicInteger();
+        try (MemoryStore inner = MemoryStore.create();
+                ObjectCache cache = ObjectCache.open(writingAtEachWatch(inner, watches), "/registry/things/")) {
+            long start = cache.revision();
+            for (int i = 0; i < 400; i++) { // more than the log keeps
+                inner.compareAndSet("/registry/things/" + i, 0, large());
+            }
+            watches.set(0);
+
+            Watcher resumed = cache.watch(start, () -> {});
+
+            assertThat(watches).hasValue(1);
+            for (long revision = start + 1; revision <= inner.revision(); revision++) {
+                assertThat(resumed.next()).extracting(CacheEvent::revision).isEqualTo(revision);
+            }
+            assertThat(resumed.next()).isNull();
+        }
+    }
+
+    private static Store writingAtEachWatch(Store inner, AtomicInteger watches) {
+        return new ForwardingStore(inner) {
+            @Override
+            public Subscription watch(String prefix, long revision, WatchListener listener) {
+                if (watches.incrementAndGet() < 10) {
+                    inner.compareAndSet("/registry/things/after-" + inner.revision(), 0, large());
+                }
+                return super.watch(prefix, revision, listener);
+            }
+        };
     }
 
     private static byte[] large() {
