@@ -22,6 +22,9 @@ final class HeapRoom {
     private final int least;
     private final int most;
 
+    /** The last size at which the heap was seen with ample room. */
+    private long ampleSize;
+
     HeapRoom(HotSpotDiagnosticMXBean jvm) {
         this.jvm = jvm;
         this.least = Integer.parseInt(jvm.getVMOption(LEAST_FREE).getValue());
@@ -33,19 +36,32 @@ final class HeapRoom {
         keepFree(TIGHT, TIGHT);
     }
 
-    /** As the JVM's flags say. */
+    /** For light work. */
     void usual() {
-        keepFree(least, most);
+        keepFree(leastNow(), most);
     }
 
     void forWork() {
         Runtime runtime = Runtime.getRuntime();
         long size = runtime.totalMemory();
         int percent = (int) (100L * ROOM / (size - runtime.freeMemory() + ROOM));
-        keepFree(Math.max(least, percent), Math.max(most, percent));
+        keepFree(Math.max(leastNow(), percent), Math.max(most, percent));
         if (size < ROOM + ROOM / 4 && runtime.maxMemory() > 4L * ROOM) {
             grow();
         }
+    }
+
+    /**
+     * G1 sizes the heap before it has removed old garbage, so each search for that would make it a little larger, for ever. A size that has had ample room
+     * is kept until it is nearly full.
+     */
+    private int leastNow() {
+        Runtime runtime = Runtime.getRuntime();
+        long size = runtime.totalMemory();
+        if (100 * runtime.freeMemory() >= most * size) {
+            ampleSize = size;
+        }
+        return size == ampleSize ? Math.min(TIGHT, least) : least;
     }
 
     /** The percentages count only after a search for old garbage, which may never come. Arrays of half a region make the heap grow at once. */
