@@ -1,7 +1,6 @@
 package io.davit.app;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
-import java.lang.ref.Reference;
 
 /**
  * How much of the heap is kept free. G1 knows only percentages, which leave a small heap no room for its young generation: a busy server would then be
@@ -66,8 +65,7 @@ final class HeapRoom {
 
     /** The percentages count only after a search for old garbage, which may never come. Arrays of half a region make the heap grow at once. */
     private static void grow() {
-        byte[][] regions = new byte[ROOM / REGION][REGION / 2];
-        Reference.reachabilityFence(regions);
+        var _ = new byte[ROOM / REGION][REGION / 2];
     }
 
     private void keepFree(int leastPercent, int mostPercent) {
