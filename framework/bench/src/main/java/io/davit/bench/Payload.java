@@ -7,7 +7,7 @@ import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** The objects that are written: ConfigMaps of about 1.5 KB as stored, a usual size. Half of their text is random, so they compress no better than real ones. */
+/** The objects that are written: ConfigMaps of about 1.5 KB as stored, a usual size. Their values are random, so that compression cannot remove them. */
 final class Payload {
 
     private static final int SETTINGS = 30;

@@ -51,7 +51,7 @@ final class HeapRoom {
     }
 
     /**
-     * G1 sizes the heap before it has removed old garbage, so each search for that would make it a little larger, for ever. A size that has had ample room
+     * G1 sizes the heap before it has removed old garbage, so each marking cycle would make it a little larger. A size that has had ample room
      * is kept until it is nearly full.
      */
     private int leastNow() {
@@ -63,7 +63,7 @@ final class HeapRoom {
         return size == ampleSize ? Math.min(TIGHT, least) : least;
     }
 
-    /** The percentages count only after a search for old garbage, which may never come. Arrays of half a region make the heap grow at once. */
+    /** The percentages apply only after a marking cycle, which may never come. Arrays of half a region make the heap grow at once. */
     private static void grow() {
         var _ = new byte[ROOM / REGION][REGION / 2];
     }

@@ -31,7 +31,7 @@ public final class Field {
         this.type = type;
         this.omitEmpty = omitEmpty;
         this.omitZero = omitZero;
-        // To omitempty a struct is never empty.
+        // Go's omitempty never leaves out a struct; only omitzero does.
         boolean struct = type instanceof StructType
                 || (type instanceof GoType.Custom custom && custom.form() != GoType.Form.JSON);
         this.alwaysWritten = struct ? !omitZero : !omitEmpty;

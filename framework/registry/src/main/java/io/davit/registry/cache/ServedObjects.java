@@ -14,7 +14,7 @@ public final class ServedObjects extends AbstractList<byte[]> implements RandomA
     /**
      * All as stored, until {@link #replace} says otherwise.
      *
-     * @throws io.davit.storage.StoreException when one cannot be read; later, a part of the answer may have been sent
+     * @throws io.davit.storage.StoreException when one cannot be read. This is checked now, before any part of the answer is sent
      */
     public ServedObjects(List<CachedObject> objects) {
         objects.forEach(CachedObject::requireReadable);

@@ -16,7 +16,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class CustomView implements ObjectView {
 
-    /** So many trees are in memory together. */
+    /** How many objects are parsed and converted at a time. */
     private static final int AT_ONCE = 100;
 
     private final VersionConverter converter;

@@ -71,7 +71,7 @@ final class MetadataWatch implements AutoCloseable {
         return small;
     }
 
-    /** One list for all objects that have no elements. */
+    /** Replaces an empty list by a shared one, to save memory. */
     private static <T> List<T> small(@Nullable List<T> elements) {
         return elements == null || elements.isEmpty() ? List.of() : elements;
     }
