@@ -31,6 +31,7 @@ import io.davit.apiserver.security.ServiceAccounts;
 import io.davit.apiserver.security.StaticTokens;
 import io.davit.apiserver.server.Compression;
 import io.davit.apiserver.server.IdleConnections;
+import io.davit.apiserver.server.LocalCalls;
 import io.davit.apiserver.server.NegotiatedProtocol;
 import io.davit.apiserver.server.SecuredHandler;
 import io.davit.apiserver.server.Tls;
@@ -252,7 +253,7 @@ public class ApiServerConfiguration {
     }
 
     @Bean
-    WebHandler webHandler(
+    ApiHandler webHandler(
             Registry registry,
             DavitServerOptions options,
             Authenticators authenticators,
@@ -281,6 +282,11 @@ public class ApiServerConfiguration {
     @Bean
     HttpHandler httpHandler(SecurityWebFilterChain security, WebHandler handler) {
         return new SecuredHandler(security, handler);
+    }
+
+    @Bean
+    LocalCalls localCalls(HttpHandler handler, ApiHandler api, LoopResources eventLoops) {
+        return new LocalCalls(handler, api::forwards, eventLoops.onServer(LoopResources.DEFAULT_NATIVE));
     }
 
     /** Threads of its own: an application around this server disposes of the shared ones when it stops. */

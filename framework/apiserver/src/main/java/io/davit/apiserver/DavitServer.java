@@ -5,6 +5,7 @@ import io.davit.apiserver.metrics.Exposition;
 import io.davit.apiserver.published.KubernetesEndpoints;
 import io.davit.apiserver.published.KubernetesEndpoints.Address;
 import io.davit.apiserver.replicas.ServerLease;
+import io.davit.apiserver.server.LocalCalls;
 import io.davit.pki.Keyring;
 import io.davit.pki.Kubeconfig;
 import io.davit.pki.PkiException;
@@ -114,6 +115,11 @@ public final class DavitServer implements AutoCloseable {
 
     public Registry registry() {
         return context.getBean(Registry.class);
+    }
+
+    /** For the controllers in this process. An internal, like the registry. */
+    public LocalCalls localCalls() {
+        return context.getBean(LocalCalls.class);
     }
 
     /** What tells whether the server is well, and all that runs with it. */

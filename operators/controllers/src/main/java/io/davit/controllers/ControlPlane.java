@@ -49,6 +49,7 @@ import io.davit.operator.runtime.schedule.OperatorClock;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.http.HttpClient;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.observation.ObservationRegistry;
 import java.net.URI;
@@ -61,6 +62,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** The controllers of a control plane, running against one API server. */
 public final class ControlPlane implements AutoCloseable {
@@ -124,6 +126,7 @@ public final class ControlPlane implements AutoCloseable {
      *
      * @param authority the certificates that the server's is trusted by, as PEM
      * @param token the bearer token for everything that controllers share
+     * @param http makes the HTTP client for that address, such as {@link Connections#http}
      * @param accounts the service account of each controller
      * @param lease that the acting one of several control planes holds; empty for one alone
      * @param meters get what controllers count
@@ -132,6 +135,7 @@ public final class ControlPlane implements AutoCloseable {
             URI server,
             String authority,
             String token,
+            Function<Config, HttpClient.Factory> http,
             ControllerAccounts accounts,
             List<Controller> controllers,
             Optional<Settings.Lease> lease,
@@ -143,6 +147,7 @@ public final class ControlPlane implements AutoCloseable {
                 .build();
         return start(
                 config,
+                http.apply(config),
                 accounts::createIn,
                 settings(new Accounts(accounts.tokens()), lease),
                 controllers,
@@ -159,6 +164,7 @@ public final class ControlPlane implements AutoCloseable {
     public static ControlPlane start(Config config, List<Controller> controllers, OperatorClock clock) {
         return start(
                 config,
+                Connections.http(config),
                 client -> {},
                 settings(Accounts.SHARED, Optional.empty()),
                 controllers,
@@ -168,13 +174,14 @@ public final class ControlPlane implements AutoCloseable {
 
     private static ControlPlane start(
             Config config,
+            HttpClient.Factory transport,
             Consumer<KubernetesClient> before,
             Settings settings,
             List<Controller> controllers,
             OperatorClock clock,
             Telemetry telemetry) {
         KubernetesJson json = new KubernetesJson();
-        KubernetesClient client = Connections.to(config, json)
+        KubernetesClient client = Connections.to(config, json, transport)
                 .withHttpClientBuilderConsumer(
                         http -> http.addOrReplaceInterceptor(ApiMetrics.NAME, new ApiMetrics(telemetry.meters())))
                 .build();

@@ -3,6 +3,7 @@ package io.davit.app;
 import io.davit.apiserver.DavitServer;
 import io.davit.apiserver.discovery.HealthCheck;
 import io.davit.apiserver.security.StaticToken;
+import io.davit.app.local.LocalClients;
 import io.davit.controllers.ControlPlane;
 import io.davit.controllers.ControllerAccounts;
 import io.davit.node.NodeAccounts;
@@ -16,7 +17,7 @@ import java.util.Map;
 import java.util.UUID;
 
 /**
- * The controllers beside a server in the same process. They meet it over HTTP, and start while it already serves; then its health checks and
+ * The controllers beside a server in the same process. They call it directly, and start while it already serves; then its health checks and
  * metrics tell of them, too.
  */
 final class RunningControllers implements AutoCloseable {
@@ -79,6 +80,7 @@ final class RunningControllers implements AutoCloseable {
                 server.url(),
                 Pem.certificates(List.of(server.options().keyring().authority())),
                 token,
+                config -> new LocalClients(server.localCalls(), config),
                 accounts,
                 controllers,
                 leases.named(ControlPlane.NAME),

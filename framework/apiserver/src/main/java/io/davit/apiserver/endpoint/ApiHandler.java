@@ -10,6 +10,7 @@ import io.davit.apiserver.metrics.Exposition;
 import io.davit.apiserver.metrics.RequestMeters;
 import io.davit.apiserver.negotiation.MediaTypes;
 import io.davit.apiserver.node.NodeClient;
+import io.davit.apiserver.request.Query;
 import io.davit.apiserver.request.RequestInfo;
 import io.davit.apiserver.request.ResourcePath;
 import io.davit.apiserver.request.Routing;
@@ -101,6 +102,16 @@ public final class ApiHandler implements WebHandler, ApplicationListener<Context
     @Override
     public void close() {
         blocking.dispose();
+    }
+
+    /** Whether requests for this path may be passed on to an extension server, a node or a pod. */
+    public boolean forwards(String path) {
+        try {
+            RequestInfo info = RequestInfo.parse("GET", path, Query.EMPTY);
+            return extensions.at(info.path()) != null || Connections.NAMES.contains(info.subresource());
+        } catch (ApiException e) {
+            return false; // it is refused here
+        }
     }
 
     private Mono<Void> route(ApiRequest request) {

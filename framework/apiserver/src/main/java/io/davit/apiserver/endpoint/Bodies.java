@@ -1,5 +1,6 @@
 package io.davit.apiserver.endpoint;
 
+import io.davit.apiserver.local.LocalRequest;
 import io.davit.model.error.ApiException;
 import io.davit.model.error.Reason;
 import io.davit.registry.request.Deadline;
@@ -33,6 +34,9 @@ public final class Bodies {
     private Bodies() {}
 
     static Mono<byte[]> read(ApiRequest request) {
+        if (request.exchange().getRequest() instanceof LocalRequest local) {
+            return local.bytes().length > MAX ? Mono.error(tooLarge()) : Mono.just(local.bytes());
+        }
         HttpServerRequest netty =
                 ServerHttpRequestDecorator.getNativeRequest(request.exchange().getRequest());
         long announced = request.exchange().getRequest().getHeaders().getContentLength();

@@ -1,6 +1,7 @@
 package io.davit.apiserver.endpoint;
 
 import io.davit.apiserver.audit.Content;
+import io.davit.apiserver.local.LocalResponse;
 import io.davit.apiserver.negotiation.Negotiated;
 import io.davit.apiserver.negotiation.Negotiation;
 import io.davit.apiserver.negotiation.Writing;
@@ -51,9 +52,15 @@ public final class Responses {
         if (request.method().equals("HEAD")) {
             return response.setComplete();
         }
-        return body.length > AT_ONCE
-                ? PacedBody.send(request, netty(response, code), Mono.just(body))
+        return body.length > AT_ONCE || response instanceof LocalResponse
+                ? paced(request, response, code, Mono.just(body))
                 : whole(response, code, body);
+    }
+
+    private static Mono<Void> paced(ApiRequest request, ServerHttpResponse response, int code, Publisher<byte[]> pieces) {
+        return response instanceof LocalResponse local
+                ? local.send(pieces)
+                : PacedBody.send(request, netty(response, code), pieces);
     }
 
     /* Handed to Reactor Netty as it is: Spring would take it for a stream, and put a dozen operators around it. */
@@ -68,6 +75,9 @@ public final class Responses {
 
     /** Whether it is too late for a refusal: an answer has begun, or nobody is there to read one. */
     static boolean tooLate(ServerHttpResponse response) {
+        if (response instanceof LocalResponse) {
+            return response.isCommitted();
+        }
         HttpServerResponse netty = ServerHttpResponseDecorator.getNativeResponse(response);
         return response.isCommitted()
                 || netty.hasSentHeaders()
@@ -85,12 +95,12 @@ public final class Responses {
         request.measurement().size(length);
         return request.method().equals("HEAD")
                 ? response.setComplete()
-                : PacedBody.send(request, netty(response, 200), pieces);
+                : paced(request, response, 200, pieces);
     }
 
     /** Pieces of which nobody knows how many will come. The head goes out at once: clients wait for it before the first. */
     static Mono<Void> stream(ApiRequest request, String contentType, Publisher<byte[]> pieces) {
-        return PacedBody.send(request, netty(prepare(request, 200, contentType), 200), pieces);
+        return paced(request, prepare(request, 200, contentType), 200, pieces);
     }
 
     /** A refusal, in the form that its request asks for. */

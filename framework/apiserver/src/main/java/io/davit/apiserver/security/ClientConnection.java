@@ -1,6 +1,7 @@
 package io.davit.apiserver.security;
 
 import io.davit.apiserver.account.AccountToken;
+import io.davit.apiserver.local.LocalRequest;
 import io.davit.pki.Authorities;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
@@ -53,8 +54,11 @@ final class ClientConnection {
                 certificate == null ? 0 : certificate.getNotAfter().toInstant().toEpochMilli();
     }
 
-    /** Those of the request's connection, on whose event loop this is asked. */
-    static ClientConnection of(ServerHttpRequest request) {
+    /** Those of the request's connection, on whose event loop this is asked; null for a request without a connection. */
+    static @Nullable ClientConnection of(ServerHttpRequest request) {
+        if (request instanceof LocalRequest) {
+            return null;
+        }
         Connection connection = ServerHttpRequestDecorator.getNativeRequest(request);
         // the streams of HTTP/2 are channels of their own
         Channel channel =
@@ -77,6 +81,9 @@ final class ClientConnection {
 
     /** Where the request is answered. */
     static EventLoop eventLoop(ServerHttpRequest request) {
+        if (request instanceof LocalRequest local) {
+            return local.eventLoop();
+        }
         Connection connection = ServerHttpRequestDecorator.getNativeRequest(request);
         return connection.channel().eventLoop();
     }

@@ -71,7 +71,7 @@ public final class Credentials {
         return audiences;
     }
 
-    /** What is remembered of the client; null when somebody asks whose a token is. */
+    /** What is remembered of the client; null for a local request, and when somebody asks whose a token is. */
     @Nullable
     ClientConnection connection() {
         return connection;

@@ -1,6 +1,7 @@
 package io.davit.apiserver.security;
 
 import io.davit.apiserver.endpoint.ApiRequest;
+import io.davit.apiserver.local.LocalRequest;
 import io.davit.apiserver.security.Frontend.Visit;
 import io.davit.apiserver.security.Frontend.Visitor;
 import java.security.cert.X509Certificate;
@@ -15,7 +16,7 @@ import org.springframework.web.server.WebFilterChain;
 import reactor.core.publisher.Mono;
 import reactor.netty.http.server.HttpServerRequest;
 
-/** Offers each request to a {@link Frontend}, before the {@link SecurityFilter}. */
+/** Offers each request from the network to a {@link Frontend}, before the {@link SecurityFilter}. */
 public final class FrontendFilter implements WebFilter {
 
     private final Frontend frontend;
@@ -31,6 +32,9 @@ public final class FrontendFilter implements WebFilter {
 
     @Override
     public Mono<Void> filter(ServerWebExchange exchange, WebFilterChain chain) {
+        if (exchange.getRequest() instanceof LocalRequest) {
+            return chain.filter(exchange);
+        }
         HttpServerRequest request = ServerHttpRequestDecorator.getNativeRequest(exchange.getRequest());
         Mono<Void> answer = frontend.answer(new Visit(
                 request.requestHeaders().get(ApiRequest.TARGET, ""),

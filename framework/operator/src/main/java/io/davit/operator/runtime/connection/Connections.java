@@ -3,6 +3,7 @@ package io.davit.operator.runtime.connection;
 import io.davit.operator.runtime.api.KubernetesJson;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.http.HttpClient;
 import io.fabric8.kubernetes.client.utils.HttpClientUtils;
 import java.time.Duration;
 
@@ -18,12 +19,23 @@ public final class Connections {
 
     /** Begins a client, which connects with its first request. */
     public static KubernetesClientBuilder to(Config config, KubernetesJson json) {
-        KubernetesClientBuilder client =
-                new KubernetesClientBuilder().withConfig(config).withKubernetesSerialization(json.serialization());
-        boolean usual =
-                HttpClientUtils.getHttpClientFactory().getClass().getName().equals(USUAL);
+        return to(config, json, http(config));
+    }
+
+    /** The same with another HTTP client. */
+    public static KubernetesClientBuilder to(Config config, KubernetesJson json, HttpClient.Factory http) {
+        return new KubernetesClientBuilder()
+                .withConfig(config)
+                .withKubernetesSerialization(json.serialization())
+                .withHttpClientFactory(http);
+    }
+
+    /** The application's own HTTP client, or else one that speaks HTTP/2 where it can. */
+    public static HttpClient.Factory http(Config config) {
+        HttpClient.Factory found = HttpClientUtils.getHttpClientFactory();
+        boolean usual = found.getClass().getName().equals(USUAL);
         return usual && !config.isHttp2Disable() && config.getMasterUrl().startsWith("https:")
-                ? client.withHttpClientFactory(new Http2(SILENCE))
-                : client;
+                ? new Http2(SILENCE)
+                : found;
     }
 }

@@ -1,0 +1,70 @@
+package io.davit.apiserver.local;
+
+import io.netty.channel.EventLoop;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.io.buffer.DataBuffer;
+import org.springframework.core.io.buffer.DefaultDataBufferFactory;
+import org.springframework.http.HttpCookie;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpMethod;
+import org.springframework.http.server.reactive.AbstractServerHttpRequest;
+import org.springframework.http.server.reactive.SslInfo;
+import org.springframework.util.LinkedMultiValueMap;
+import org.springframework.util.MultiValueMap;
+import reactor.core.publisher.Flux;
+
+/** A request from a client in the same process. It has no client certificate, and the audit sees it come from the loopback address. */
+public final class LocalRequest extends AbstractServerHttpRequest {
+
+    /** The real target is in a header, as for requests from the network. */
+    private static final URI ROOT = URI.create("/");
+
+    private static final InetSocketAddress LOOPBACK = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+
+    private final byte[] body;
+    private final EventLoop eventLoop;
+
+    public LocalRequest(HttpMethod method, HttpHeaders headers, byte[] body, EventLoop eventLoop) {
+        super(method, ROOT, null, headers);
+        this.body = body;
+        this.eventLoop = eventLoop;
+    }
+
+    public byte[] bytes() {
+        return body;
+    }
+
+    /** Where the request continues after it had to wait, such as for a seat. */
+    public EventLoop eventLoop() {
+        return eventLoop;
+    }
+
+    @Override
+    public Flux<DataBuffer> getBody() {
+        return Flux.just(DefaultDataBufferFactory.sharedInstance.wrap(body));
+    }
+
+    @Override
+    public InetSocketAddress getRemoteAddress() {
+        return LOOPBACK;
+    }
+
+    @Override
+    protected MultiValueMap<String, HttpCookie> initCookies() {
+        return new LinkedMultiValueMap<>();
+    }
+
+    @Override
+    protected @Nullable SslInfo initSslInfo() {
+        return null;
+    }
+
+    @Override
+    @SuppressWarnings("TypeParameterUnusedInFormals") // Spring's signature
+    public <T> T getNativeRequest() {
+        throw new IllegalStateException("a local request has no connection");
+    }
+}

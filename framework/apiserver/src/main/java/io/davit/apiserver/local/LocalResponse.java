@@ -1,0 +1,85 @@
+package io.davit.apiserver.local;
+
+import java.util.concurrent.CompletableFuture;
+import org.reactivestreams.Publisher;
+import org.springframework.core.io.buffer.DataBuffer;
+import org.springframework.core.io.buffer.DefaultDataBufferFactory;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.HttpStatusCode;
+import org.springframework.http.server.reactive.AbstractServerHttpResponse;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/** Hands the answer to a client in the same process. The body is produced only as fast as the client asks for it. */
+public final class LocalResponse extends AbstractServerHttpResponse {
+
+    private final CompletableFuture<LocalAnswer> answer;
+
+    /** @param answer completed as soon as the status and the headers are known */
+    public LocalResponse(CompletableFuture<LocalAnswer> answer) {
+        super(DefaultDataBufferFactory.sharedInstance);
+        this.answer = answer;
+    }
+
+    /** Sends the status and the headers at once. Completes when the client has taken the whole body, or wants no more of it. */
+    public Mono<Void> send(Publisher<byte[]> body) {
+        return Mono.create(end -> {
+            HttpStatusCode code = getStatusCode();
+            LocalAnswer head = new LocalAnswer(
+                    code == null ? HttpStatus.OK.value() : code.value(),
+                    getHeaders(),
+                    Flux.from(body).doOnError(end::error).doOnComplete(end::success).doOnCancel(end::success));
+            if (!answer.complete(head)) {
+                end.success();
+            }
+        });
+    }
+
+    /** Whether an answer has begun, or the client no longer waits for one. */
+    @Override
+    public boolean isCommitted() {
+        return answer.isDone();
+    }
+
+    @Override
+    public Mono<Void> setComplete() {
+        return send(Flux.empty());
+    }
+
+    @Override
+    protected Mono<Void> writeWithInternal(Publisher<? extends DataBuffer> body) {
+        return send(Flux.from(body).map(LocalResponse::bytes));
+    }
+
+    @Override
+    protected Mono<Void> writeAndFlushWithInternal(Publisher<? extends Publisher<? extends DataBuffer>> body) {
+        return writeWithInternal(Flux.concat(body));
+    }
+
+    private static byte[] bytes(DataBuffer buffer) {
+        byte[] bytes = new byte[buffer.readableByteCount()];
+        buffer.read(bytes);
+        return bytes;
+    }
+
+    @Override
+    protected void applyStatusCode() {
+        // send() reads it
+    }
+
+    @Override
+    protected void applyHeaders() {
+        // send() reads them
+    }
+
+    @Override
+    protected void applyCookies() {
+        // the API sets none
+    }
+
+    @Override
+    @SuppressWarnings("TypeParameterUnusedInFormals") // Spring's signature
+    public <T> T getNativeResponse() {
+        throw new IllegalStateException("a local response has no connection");
+    }
+}

@@ -1,0 +1,71 @@
+package io.davit.apiserver.server;
+
+import io.davit.apiserver.endpoint.ApiRequest;
+import io.davit.apiserver.local.LocalAnswer;
+import io.davit.apiserver.local.LocalRequest;
+import io.davit.apiserver.local.LocalResponse;
+import io.netty.channel.EventLoopGroup;
+import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpMethod;
+import org.springframework.http.server.reactive.HttpHandler;
+import reactor.core.Disposable;
+
+/**
+ * The way into the server for clients in its own process. It skips TLS and HTTP, and nothing else: authentication, audit, priority and fairness,
+ * authorization and admission apply as to any request.
+ */
+public final class LocalCalls implements AutoCloseable {
+
+    private final HttpHandler handler;
+    private final Predicate<String> forwarded;
+    private final EventLoopGroup eventLoops;
+    private volatile boolean closed;
+
+    /** @param forwarded whether requests for a path are passed on to another server, a node or a pod */
+    public LocalCalls(HttpHandler handler, Predicate<String> forwarded, EventLoopGroup eventLoops) {
+        this.handler = handler;
+        this.forwarded = forwarded;
+        this.eventLoops = eventLoops;
+    }
+
+    /** False for what the server passes on to others, which needs a connection. */
+    public boolean serves(String path) {
+        return !forwarded.test(path);
+    }
+
+    /**
+     * Does not block. Cancelling the result cancels the request.
+     *
+     * @param target the path and the query, encoded as in a URL
+     * @param headers taken over by the request
+     */
+    public CompletableFuture<LocalAnswer> send(String method, String target, HttpHeaders headers, byte[] body) {
+        if (closed) {
+            return CompletableFuture.failedFuture(new IOException("the server has stopped"));
+        }
+        headers.set(ApiRequest.TARGET, target);
+        CompletableFuture<LocalAnswer> answer = new CompletableFuture<>();
+        Disposable running = handler.handle(
+                        new LocalRequest(HttpMethod.valueOf(method), headers, body, eventLoops.next()),
+                        new LocalResponse(answer))
+                .subscribe(null, answer::completeExceptionally, () -> {
+                    if (!answer.isDone()) {
+                        answer.completeExceptionally(new IOException("the request ended without an answer"));
+                    }
+                });
+        var _ = answer.whenComplete((_, failure) -> {
+            if (failure != null) {
+                running.dispose();
+            }
+        });
+        return answer;
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+    }
+}

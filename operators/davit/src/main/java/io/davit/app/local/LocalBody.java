@@ -1,0 +1,59 @@
+package io.davit.app.local;
+
+import io.fabric8.kubernetes.client.http.AsyncBody;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.reactivestreams.Subscription;
+import reactor.core.publisher.BaseSubscriber;
+
+/** Gives the body of an answer to its consumer, one piece each time that it asks. */
+final class LocalBody extends BaseSubscriber<byte[]> implements AsyncBody {
+
+    private final Consumer<List<ByteBuffer>> consumer;
+    private final CompletableFuture<Void> done = new CompletableFuture<>();
+
+    LocalBody(Consumer<List<ByteBuffer>> consumer) {
+        this.consumer = consumer;
+    }
+
+    @Override
+    public void consume() {
+        request(1);
+    }
+
+    @Override
+    public CompletableFuture<Void> done() {
+        return done;
+    }
+
+    @Override
+    protected void hookOnSubscribe(Subscription subscription) {
+        // nothing is requested before consume()
+    }
+
+    @Override
+    protected void hookOnNext(byte[] piece) {
+        try {
+            consumer.consume(List.of(ByteBuffer.wrap(piece)), this);
+        } catch (Exception e) {
+            done.completeExceptionally(e);
+            cancel();
+        }
+    }
+
+    @Override
+    protected void hookOnComplete() {
+        done.complete(null);
+    }
+
+    @Override
+    protected void hookOnError(Throwable failure) {
+        done.completeExceptionally(failure);
+    }
+
+    @Override
+    protected void hookOnCancel() {
+        done.cancel(false);
+    }
+}

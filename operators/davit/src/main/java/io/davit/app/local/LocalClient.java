@@ -1,0 +1,140 @@
+package io.davit.app.local;
+
+import io.davit.apiserver.local.LocalAnswer;
+import io.davit.apiserver.server.LocalCalls;
+import io.fabric8.kubernetes.client.http.AsyncBody;
+import io.fabric8.kubernetes.client.http.HttpRequest;
+import io.fabric8.kubernetes.client.http.HttpResponse;
+import io.fabric8.kubernetes.client.http.StandardHttpClient;
+import io.fabric8.kubernetes.client.http.StandardHttpRequest;
+import io.fabric8.kubernetes.client.http.StandardHttpRequest.ByteArrayBodyContent;
+import io.fabric8.kubernetes.client.http.StandardHttpRequest.StringBodyContent;
+import io.fabric8.kubernetes.client.http.StandardWebSocketBuilder;
+import io.fabric8.kubernetes.client.http.WebSocket;
+import io.fabric8.kubernetes.client.http.WebSocketResponse;
+import java.net.URI;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpHeaders;
+
+/** Hands requests to the server in this process. WebSockets, streamed uploads and what the server passes on to others go over the network. */
+final class LocalClient extends StandardHttpClient<LocalClient, LocalClients, LocalClients.Builder> {
+
+    private static final byte[] EMPTY = {};
+
+    private final LocalCalls server;
+    private final Network network;
+
+    /** Bodies that have not ended, such as watches. */
+    private final Set<AsyncBody> open;
+
+    LocalClient(LocalClients.Builder builder, LocalCalls server, Network network) {
+        super(builder, new AtomicBoolean());
+        this.server = server;
+        this.network = network;
+        this.open = ConcurrentHashMap.newKeySet();
+    }
+
+    /** A client with other interceptors, which ends with the one that it is derived from. */
+    LocalClient(LocalClients.Builder builder, LocalClient origin) {
+        super(builder, origin.closed);
+        this.server = origin.server;
+        this.network = origin.network;
+        this.open = origin.open;
+    }
+
+    @Override
+    public CompletableFuture<HttpResponse<AsyncBody>> consumeBytesDirect(
+            StandardHttpRequest request, AsyncBody.Consumer<List<ByteBuffer>> consumer) {
+        if (isClosed()) {
+            return CompletableFuture.failedFuture(new IllegalStateException("the client is closed"));
+        }
+        URI uri = request.uri();
+        byte[] body = body(request);
+        if (body == null || !server.serves(uri.getRawPath())) {
+            return network.client().consumeBytesDirect(request, consumer);
+        }
+        String target = uri.getRawQuery() == null ? uri.getRawPath() : uri.getRawPath() + "?" + uri.getRawQuery();
+        CompletableFuture<LocalAnswer> answer = server.send(request.method(), target, headers(request), body);
+        CompletableFuture<HttpResponse<AsyncBody>> response = new CompletableFuture<>();
+        var _ = response.whenComplete((_, _) -> answer.cancel(false));
+        var _ = answer.whenComplete((head, failure) -> {
+            if (failure != null) {
+                response.completeExceptionally(failure);
+                return;
+            }
+            AsyncBody pieces = head.body().subscribeWith(new LocalBody(consumer));
+            open.add(pieces);
+            var _ = pieces.done().whenComplete((_, _) -> open.remove(pieces));
+            if (!response.complete(new Response(request, head, pieces)) || isClosed()) {
+                pieces.cancel();
+            }
+        });
+        return response;
+    }
+
+    /** Null for a stream. */
+    private static byte @Nullable [] body(StandardHttpRequest request) {
+        return switch (request.body()) {
+            case null -> EMPTY;
+            case StringBodyContent text -> text.getContent().getBytes(StandardCharsets.UTF_8);
+            case ByteArrayBodyContent bytes -> bytes.getContent();
+            default -> null;
+        };
+    }
+
+    private static HttpHeaders headers(StandardHttpRequest request) {
+        HttpHeaders headers = new HttpHeaders();
+        request.headers().forEach(headers::addAll);
+        if (request.getContentType() != null) {
+            headers.set(HttpHeaders.CONTENT_TYPE, request.getContentType());
+        }
+        return headers;
+    }
+
+    @Override
+    public CompletableFuture<WebSocketResponse> buildWebSocketDirect(
+            StandardWebSocketBuilder socket, WebSocket.Listener listener) {
+        return network.client().buildWebSocketDirect(socket, listener);
+    }
+
+    @Override
+    protected void doClose() {
+        open.forEach(AsyncBody::cancel);
+        network.close();
+    }
+
+    private record Response(HttpRequest request, LocalAnswer head, AsyncBody body) implements HttpResponse<AsyncBody> {
+
+        @Override
+        public int code() {
+            return head.code();
+        }
+
+        @Override
+        public List<String> headers(String name) {
+            return head.headers().getOrEmpty(name);
+        }
+
+        @Override
+        public Map<String, List<String>> headers() {
+            Map<String, List<String>> all = new LinkedHashMap<>();
+            head.headers().forEach(all::put);
+            return all;
+        }
+
+        @Override
+        public Optional<HttpResponse<?>> previousResponse() {
+            return Optional.empty();
+        }
+    }
+}

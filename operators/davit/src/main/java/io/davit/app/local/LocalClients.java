@@ -1,0 +1,43 @@
+package io.davit.app.local;
+
+import io.davit.apiserver.server.LocalCalls;
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.http.HttpClient;
+import io.fabric8.kubernetes.client.http.StandardHttpClientBuilder;
+
+/** Makes HTTP clients that call the server directly. fabric8's interceptors, timeouts and retries work as with any other. */
+public final class LocalClients implements HttpClient.Factory {
+
+    private final LocalCalls server;
+    private final Config config;
+
+    /** @param config reaches the same server over HTTPS, for requests that need a connection */
+    public LocalClients(LocalCalls server, Config config) {
+        this.server = server;
+        this.config = config;
+    }
+
+    @Override
+    public HttpClient.Builder newBuilder() {
+        return new Builder(this);
+    }
+
+    static final class Builder extends StandardHttpClientBuilder<LocalClient, LocalClients, Builder> {
+
+        private Builder(LocalClients factory) {
+            super(factory);
+        }
+
+        @Override
+        protected Builder newInstance(LocalClients factory) {
+            return new Builder(factory);
+        }
+
+        @Override
+        public LocalClient build() {
+            return client == null
+                    ? new LocalClient(this, clientFactory.server, new Network(clientFactory.config))
+                    : new LocalClient(this, client);
+        }
+    }
+}
