@@ -2,24 +2,37 @@ package io.davit.bench.operator.workloads;
 
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodSpecBuilder;
-import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.http.HttpClient;
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.internal.SSLUtils;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
+import java.io.OutputStream;
+import java.net.Proxy;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.stream.Gatherers;
-import java.util.stream.IntStream;
+import java.util.concurrent.atomic.AtomicInteger;
+import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.SSLSocketFactory;
 
-/** Many small pods, created by sixteen requests at a time. They are sent and read as text: this client shares the machine with the server. */
-record Pods(KubernetesClient client, String namespace) {
+/**
+ * Many small pods, created by sixteen requests at a time. They are sent and read as text, over the JDK's blocking connections: this client shares the
+ * machine with the server, and fabric8's would take a quarter of it.
+ */
+record Pods(String url, SSLSocketFactory tls) {
 
     private static final int AT_ONCE = 16;
     private static final int PATIENCE = 5;
@@ -27,6 +40,18 @@ record Pods(KubernetesClient client, String namespace) {
 
     /** No scheduler has this name. */
     private static final String NOBODY = "nobody";
+
+    /** @param config with a client certificate */
+    static Pods in(String namespace, Config config) {
+        try {
+            return new Pods(
+                    config.getMasterUrl() + "api/v1/namespaces/" + namespace + "/pods",
+                    SSLUtils.sslContext(SSLUtils.keyManagers(config), SSLUtils.trustManagers(config))
+                            .getSocketFactory());
+        } catch (GeneralSecurityException | IOException e) {
+            throw new IllegalStateException("the kubeconfig's certificates cannot be used: " + e, e);
+        }
+    }
 
     static PodSpec spec() {
         return new PodSpecBuilder()
@@ -39,7 +64,7 @@ record Pods(KubernetesClient client, String namespace) {
 
     /** @return how many a second were created and became ready */
     double ready(String name, int count) throws InterruptedException {
-        try (InputStream events = watch(name)) {
+        try (InputStream events = open("?watch=true&labelSelector=of%3D" + name).getInputStream()) {
             FutureTask<Integer> ready = new FutureTask<>(() -> countReady(events, count));
             Thread.startVirtualThread(ready);
             long began = System.nanoTime();
@@ -55,22 +80,19 @@ record Pods(KubernetesClient client, String namespace) {
     }
 
     /** The same pods, which nobody does anything about. */
-    double onlyCreated(String name, int count) {
+    double onlyCreated(String name, int count) throws InterruptedException {
         long began = System.nanoTime();
         create(name, count, NOBODY);
         return perSecond(count, began);
     }
 
-    private String path() {
-        return "/api/v1/namespaces/" + namespace + "/pods";
-    }
-
-    private InputStream watch(String name) throws InterruptedException, ExecutionException {
-        HttpClient http = client.getHttpClient();
-        String url = client.getMasterUrl() + path().substring(1) + "?watch=true&labelSelector=of%3D" + name;
-        return http.sendAsync(http.newHttpRequestBuilder().uri(url).build(), InputStream.class)
-                .get()
-                .body();
+    private HttpsURLConnection open(String query) throws IOException {
+        HttpsURLConnection request =
+                (HttpsURLConnection) URI.create(url + query).toURL().openConnection(Proxy.NO_PROXY);
+        request.setSSLSocketFactory(tls);
+        request.setRequestProperty("Accept", "application/json");
+        request.setReadTimeout((int) TimeUnit.MINUTES.toMillis(PATIENCE));
+        return request;
     }
 
     /** A pod's only container becomes ready in the same write as the pod. The first name in an event is the pod's. */
@@ -90,14 +112,35 @@ record Pods(KubernetesClient client, String namespace) {
         return ready.size();
     }
 
-    private void create(String name, int count, String scheduler) {
+    private void create(String name, int count, String scheduler) throws InterruptedException {
         String rest = """
                 ","labels":{"of":"%s"}},"spec":{"schedulerName":"%s","containers":[{"name":"main","image":"main:1"}]}}""".formatted(name, scheduler);
-        IntStream.range(0, count)
-                .mapToObj(number ->
-                        "{\"apiVersion\":\"v1\",\"kind\":\"Pod\",\"metadata\":{" + NAME + name + "-" + number + rest)
-                .gather(Gatherers.mapConcurrent(AT_ONCE, pod -> client.raw(path(), "POST", pod)))
-                .forEach(created -> {});
+        AtomicInteger next = new AtomicInteger();
+        Callable<Integer> client = () -> {
+            for (int number = next.getAndIncrement(); number < count; number = next.getAndIncrement()) {
+                post("{\"apiVersion\":\"v1\",\"kind\":\"Pod\",\"metadata\":{" + NAME + name + "-" + number + rest);
+            }
+            return count;
+        };
+        try (ExecutorService threads = Executors.newFixedThreadPool(AT_ONCE)) {
+            for (Future<Integer> each : threads.invokeAll(Collections.nCopies(AT_ONCE, client))) {
+                each.get();
+            }
+        } catch (ExecutionException e) {
+            throw new IllegalStateException("a pod was not created: " + e.getCause(), e);
+        }
+    }
+
+    private void post(String pod) throws IOException {
+        HttpsURLConnection request = open("");
+        request.setRequestProperty("Content-Type", "application/json");
+        request.setDoOutput(true);
+        try (OutputStream body = request.getOutputStream()) {
+            body.write(pod.getBytes(StandardCharsets.UTF_8));
+        }
+        try (InputStream answer = request.getInputStream()) {
+            answer.readAllBytes(); // the connection is used again only after that
+        }
     }
 
     private static double perSecond(int count, long began) {

@@ -59,7 +59,7 @@ public final class WorkloadsBench {
     private String run(PrintStream progress) throws InterruptedException {
         progress.println("  %d nodes register".formatted(scale.nodes()));
         awaitNodes();
-        Pods pods = new Pods(client, NAMESPACE);
+        Pods pods = Pods.in(NAMESPACE, client.getConfiguration());
         int few = Math.min(WARM_UP, scale.pods());
         pods.ready("warm", few);
         long empty = weighs() ? server.liveHeap() : 0;
@@ -86,9 +86,12 @@ public final class WorkloadsBench {
         }
         progress.println("  %d more pods".formatted(3 * scale.pods()));
         pods.ready("more", scale.pods());
+        Duration before = server.cpu();
         double later = pods.ready("later", scale.pods());
+        double cost = server.cpu().minus(before).toNanos() / 1e6 / scale.pods();
         double bare = pods.onlyCreated("bare", scale.pods());
         line("pods created and ready, per s, later", later, "%.2f× of those only created".formatted(later / bare));
+        line("the server's processor time for each, ms", cost, "");
         return table.toString();
     }
 
