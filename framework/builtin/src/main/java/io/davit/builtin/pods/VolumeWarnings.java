@@ -7,12 +7,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 
 /** Volumes that no longer work, and files of a volume that get in each other's way. */
 final class VolumeWarnings {
 
     /** In the order in which the API looks at a volume; the second text is the name in the message. */
     private static final Map<String, String> GONE = gone();
+
+    private static final Pattern LAST_SLASHES = Pattern.compile("/+$");
 
     private record Place(String path, String source) {
 
@@ -58,16 +61,12 @@ final class VolumeWarnings {
         String name = Json.quote(volume.get("name").text());
         Field configMap = volume.get("configMap");
         Field secret = volume.get("secret");
-        overlaps(
-                files(configMap, ""),
-                name,
-                "ConfigMap " + Json.quote(configMap.get("name").text()),
-                warn);
-        overlaps(
-                files(secret, ""),
-                name,
-                "Secret " + Json.quote(secret.get("secretName").text()),
-                warn);
+        if (configMap.isPresent()) {
+            overlaps(files(configMap, ""), name, "ConfigMap " + Json.quote(configMap.get("name").text()), warn);
+        }
+        if (secret.isPresent()) {
+            overlaps(files(secret, ""), name, "Secret " + Json.quote(secret.get("secretName").text()), warn);
+        }
         overlaps(files(volume.get("downwardAPI"), ""), name, "DownwardAPI", warn);
         List<Place> projected = new ArrayList<>();
         for (Field source : volume.get("projected").get("sources").items()) {
@@ -83,9 +82,12 @@ final class VolumeWarnings {
         List<Place> all = new ArrayList<>();
         Field configMap = source.get("configMap");
         Field secret = source.get("secret");
-        all.addAll(
-                files(configMap, "ConfigMap " + Json.quote(configMap.get("name").text())));
-        all.addAll(files(secret, "Secret " + Json.quote(secret.get("name").text())));
+        if (configMap.isPresent()) {
+            all.addAll(files(configMap, "ConfigMap " + Json.quote(configMap.get("name").text())));
+        }
+        if (secret.isPresent()) {
+            all.addAll(files(secret, "Secret " + Json.quote(secret.get("name").text())));
+        }
         all.addAll(files(source.get("downwardAPI"), "DownwardAPI"));
         Field token = source.get("serviceAccountToken");
         if (token.isPresent()) {
@@ -108,7 +110,7 @@ final class VolumeWarnings {
     }
 
     private static Place place(Field item, String source) {
-        return new Place(item.get("path").text().replaceAll("/+$", ""), source);
+        return new Place(LAST_SLASHES.matcher(item.get("path").text()).replaceAll(""), source);
     }
 
     private static void overlaps(List<Place> places, String volume, String called, Consumer<String> warn) {

@@ -66,7 +66,11 @@ final class LocalClient extends StandardHttpClient<LocalClient, LocalClients, Lo
         String target = uri.getRawQuery() == null ? uri.getRawPath() : uri.getRawPath() + "?" + uri.getRawQuery();
         CompletableFuture<LocalAnswer> answer = server.send(request.method(), target, headers(request), body);
         CompletableFuture<HttpResponse<AsyncBody>> response = new CompletableFuture<>();
-        var _ = response.whenComplete((_, _) -> answer.cancel(false));
+        var _ = response.whenComplete((_, abandoned) -> {
+            if (abandoned != null) {
+                answer.cancel(false);
+            }
+        });
         var _ = answer.whenComplete((head, failure) -> {
             if (failure != null) {
                 response.completeExceptionally(failure);

@@ -175,7 +175,7 @@ public final class ApiClient {
     }
 
     /**
-     * Watches what {@link #list(String, Class)} lists.
+     * Watches what {@link #list(String, Class)} lists. Of managed fields, only those that were applied are sure to be there.
      *
      * @param revision where the watch begins
      * @param time after which the server ends it

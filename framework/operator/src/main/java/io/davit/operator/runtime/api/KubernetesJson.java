@@ -17,6 +17,7 @@ import com.fasterxml.jackson.databind.deser.DeserializationProblemHandler;
 import com.fasterxml.jackson.databind.deser.std.DelegatingDeserializer;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.api.model.FieldsV1;
 import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.IOException;
@@ -43,7 +44,7 @@ public final class KubernetesJson {
         mapper.configOverride(List.class).setSetterInfo(JsonSetter.Value.forValueNulls(Nulls.AS_EMPTY));
         mapper.addHandler(new StatusFields());
         SimpleModule module = new SimpleModule("davit");
-        module.setDeserializerModifier(new CustomResources());
+        module.setDeserializerModifier(new Readers());
         module.addDeserializer(Void.class, new NoStatus());
         mapper.registerModule(module);
         serialization = new KubernetesSerialization(mapper, true);
@@ -92,13 +93,16 @@ public final class KubernetesJson {
         }
     }
 
-    private static final class CustomResources extends BeanDeserializerModifier {
+    private static final class Readers extends BeanDeserializerModifier {
 
         private static final long serialVersionUID = 1;
 
         @Override
         public JsonDeserializer<?> modifyDeserializer(
                 DeserializationConfig config, BeanDescription description, JsonDeserializer<?> deserializer) {
+            if (description.getBeanClass() == FieldsV1.class) {
+                return new UpdatedFields(deserializer);
+            }
             return CustomResource.class.isAssignableFrom(description.getBeanClass())
                     ? new WithStatusFields(deserializer)
                     : deserializer;

@@ -63,9 +63,10 @@ record Requests(KubernetesClient client, ObjectMapper json, Duration timeout) {
     }
 
     private HttpRequest.Builder request(String path, String accept) {
+        String server = client.getMasterUrl().toString();
         return client.getHttpClient()
                 .newHttpRequestBuilder()
-                .uri(client.getMasterUrl().toString().replaceAll("/$", "") + path)
+                .uri((server.endsWith("/") ? server.substring(0, server.length() - 1) : server) + path)
                 .header("Accept", accept);
     }
 

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectReader;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Status;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -50,14 +51,14 @@ public final class WatchStream<T extends HasMetadata> implements Closeable {
 
     private final InputStream source;
     private final ObjectMapper json;
-    private final Class<T> kind;
+    private final ObjectReader objects;
     private @Nullable JsonParser parser;
     private boolean cut;
 
     WatchStream(InputStream source, ObjectMapper json, Class<T> kind) {
         this.source = source;
         this.json = json;
-        this.kind = kind;
+        this.objects = UpdatedFields.skippedBy(json.readerFor(kind));
     }
 
     /**
@@ -90,8 +91,8 @@ public final class WatchStream<T extends HasMetadata> implements Closeable {
                 case "type" -> type = from.getText();
                 case "object" ->
                     event = switch (type) {
-                        case "ADDED", "MODIFIED" -> new Present<>(from.readValueAs(kind));
-                        case "DELETED" -> new Gone<>(from.readValueAs(kind));
+                        case "ADDED", "MODIFIED" -> new Present<>(objects.<T>readValue(from));
+                        case "DELETED" -> new Gone<>(objects.<T>readValue(from));
                         case "ERROR" -> throw problem(from.readValueAs(Status.class));
                         // Not as one of its kind, so that nothing has to be known of that while nothing happens.
                         default ->

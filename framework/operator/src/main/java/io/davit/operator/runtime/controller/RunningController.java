@@ -15,10 +15,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -175,10 +176,16 @@ public final class RunningController implements Cluster, AutoCloseable {
         }
     }
 
-    private static <T extends HasMetadata> Stream<Key> concerned(Change<T> change, Function<T, Collection<Key>> keys) {
-        return Stream.of(change.before(), change.after())
-                .flatMap(Stream::ofNullable)
-                .flatMap(object -> keys.apply(object).stream())
-                .distinct();
+    private static <T extends HasMetadata> Collection<Key> concerned(Change<T> change, Function<T, Collection<Key>> keys) {
+        T before = change.before();
+        T after = change.after();
+        Set<Key> all = new LinkedHashSet<>();
+        if (before != null) {
+            all.addAll(keys.apply(before));
+        }
+        if (after != null) {
+            all.addAll(keys.apply(after));
+        }
+        return all;
     }
 }

@@ -1,0 +1,42 @@
+package io.davit.operator.runtime.api;
+
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.databind.DeserializationContext;
+import com.fasterxml.jackson.databind.JsonDeserializer;
+import com.fasterxml.jackson.databind.ObjectReader;
+import com.fasterxml.jackson.databind.deser.std.DelegatingDeserializer;
+import io.fabric8.kubernetes.api.model.ManagedFieldsEntry;
+import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+
+/** Lets a reader skip the {@code fieldsV1} of managers that update. They are often half of an object, and operators need only those that were applied. */
+final class UpdatedFields extends DelegatingDeserializer {
+
+    private static final long serialVersionUID = 1;
+
+    UpdatedFields(JsonDeserializer<?> delegate) {
+        super(delegate);
+    }
+
+    static ObjectReader skippedBy(ObjectReader reader) {
+        return reader.withAttribute(UpdatedFields.class, true);
+    }
+
+    @Override
+    protected JsonDeserializer<?> newDelegatingInstance(JsonDeserializer<?> delegate) {
+        return new UpdatedFields(delegate);
+    }
+
+    /** Where the operation comes after the fields, as in custom resources, they are read. */
+    @Override
+    public @Nullable Object deserialize(JsonParser parser, DeserializationContext context) throws IOException {
+        if (context.getAttribute(UpdatedFields.class) != null
+                && parser.isExpectedStartObjectToken()
+                && parser.getParsingContext().getParent().getCurrentValue() instanceof ManagedFieldsEntry entry
+                && "Update".equals(entry.getOperation())) {
+            parser.skipChildren();
+            return null;
+        }
+        return super.deserialize(parser, context);
+    }
+}
