@@ -24,6 +24,9 @@ public final class WorkloadsBench {
     private static final int WARM_UP = 200;
     private static final int TRIES = 5;
 
+    /** Code that runs once for each pod is fully compiled only after some 20,000 of them. */
+    private static final int ROUNDS = 3;
+
     /** The heap of fewer pods is lost in that of everything else. */
     private static final int ENOUGH_TO_WEIGH = 5_000;
 
@@ -84,11 +87,11 @@ public final class WorkloadsBench {
                     (server.liveHeap() - empty) / 1024.0 / all,
                     "with its Events and recent past");
         }
-        progress.println("  %d more pods".formatted(3 * scale.pods()));
-        pods.ready("more", scale.pods());
+        progress.println("  %d more pods".formatted((2 * ROUNDS + 1) * scale.pods()));
+        pods.ready("more", ROUNDS * scale.pods());
         Duration before = server.cpu();
-        double later = pods.ready("later", scale.pods());
-        double cost = server.cpu().minus(before).toNanos() / 1e6 / scale.pods();
+        double later = pods.ready("later", ROUNDS * scale.pods());
+        double cost = server.cpu().minus(before).toNanos() / 1e6 / (ROUNDS * scale.pods());
         double bare = pods.onlyCreated("bare", scale.pods());
         line("pods created and ready, per s, later", later, "%.2f× of those only created".formatted(later / bare));
         line("the server's processor time for each, ms", cost, "");
