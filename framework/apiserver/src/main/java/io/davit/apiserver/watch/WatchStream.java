@@ -13,8 +13,9 @@ import io.davit.registry.cache.ObjectCache;
 import io.davit.registry.cache.Watcher;
 import io.davit.registry.metrics.Metrics;
 import io.davit.registry.resource.ServedVersion;
-import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
@@ -321,12 +322,16 @@ public final class WatchStream {
             if (second == null) {
                 return first;
             }
-            ByteArrayOutputStream all = new ByteArrayOutputStream(2 * (first.length + second.length));
-            all.writeBytes(first);
-            for (byte[] next = second; next != null; next = all.size() < batch ? nextFrame() : null) {
-                all.writeBytes(next);
+            List<byte[]> ready = new ArrayList<>();
+            ready.add(first);
+            int size = first.length;
+            for (byte[] next = second; next != null; next = size < batch ? nextFrame() : null) {
+                ready.add(next);
+                size += next.length;
             }
-            return all.toByteArray();
+            ByteBuffer all = ByteBuffer.allocate(size);
+            ready.forEach(all::put);
+            return all.array();
         }
 
         /** A change that cannot be shown ends the stream with the reason. */

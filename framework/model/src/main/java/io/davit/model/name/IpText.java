@@ -42,8 +42,11 @@ final class IpText {
         if (odd || !leadingNoughts && digits.length() > 1 && digits.charAt(0) == '0') {
             return -1;
         }
-        String bare = digits.replaceFirst("^0+(?=.)", "");
-        return bare.length() > 3 || Integer.parseInt(bare) > 255 ? -1 : Integer.parseInt(bare);
+        int value = 0;
+        for (int i = 0; i < digits.length() && value <= 255; i++) {
+            value = 10 * value + (digits.charAt(i) - '0');
+        }
+        return value > 255 ? -1 : value;
     }
 
     private static byte @Nullable [] v6(String text, boolean leadingNoughts) {

@@ -26,6 +26,10 @@ public final class NodeState {
     private final Amounts requested;
     private final Amounts weights;
 
+    // A decision reads these from hundreds of nodes, where each look into a map would miss the processor's cache.
+    private int podCount;
+    private boolean everNominated;
+
     public NodeState(Node node, Collection<PodDemand> pods) {
         this.node = node;
         this.labels = Objects.requireNonNullElse(node.getMetadata().getLabels(), Map.of());
@@ -54,6 +58,7 @@ public final class NodeState {
         this.origin = other.origin;
         this.nominated = other.nominated;
         this.pods.putAll(other.pods);
+        this.podCount = other.podCount;
         this.requested = other.requested.copy();
         this.weights = other.weights.copy();
     }
@@ -110,7 +115,7 @@ public final class NodeState {
     }
 
     public int podCount() {
-        return pods.size();
+        return podCount;
     }
 
     /** The size of each image that is there, by its names. */
@@ -139,6 +144,7 @@ public final class NodeState {
     public void add(PodDemand pod) {
         remove(pod.uid());
         pods.put(pod.uid(), pod);
+        podCount++;
         requested.add(pod.requests());
         weights.add(pod.weights());
     }
@@ -146,6 +152,7 @@ public final class NodeState {
     public void remove(String uid) {
         PodDemand gone = pods.remove(uid);
         if (gone != null) {
+            podCount--;
             requested.subtract(gone.requests());
             weights.subtract(gone.weights());
         }
@@ -154,6 +161,7 @@ public final class NodeState {
     /** Room is being made here for a pod, which may still go elsewhere. */
     public void nominate(PodDemand pod) {
         nominated.put(pod.uid(), pod);
+        origin.everNominated = true;
     }
 
     void forget(String uid) {
@@ -166,7 +174,7 @@ public final class NodeState {
 
     /** The others that room is made for, as far as they are no less important than this one. */
     public List<PodDemand> expected(PodDemand pod) {
-        return nominated.isEmpty()
+        return !origin.everNominated || nominated.isEmpty()
                 ? List.of()
                 : nominated.values().stream()
                         .filter(other -> other.priority() >= pod.priority()
