@@ -1,0 +1,214 @@
+package io.davit.app.local;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.davit.apiserver.DavitServer;
+import io.davit.apiserver.DavitServerOptions;
+import io.davit.apiserver.security.StaticToken;
+import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.runtime.api.KubernetesJson;
+import io.davit.operator.runtime.api.WatchStream;
+import io.davit.operator.runtime.connection.Connections;
+import io.davit.pki.HostNames;
+import io.davit.pki.Keyring;
+import io.davit.pki.Pem;
+import io.davit.registry.request.Caller;
+import io.davit.storage.memory.MemoryStore;
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
+import io.fabric8.kubernetes.api.model.ManagedFieldsEntry;
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.ConfigBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+@Timeout(60)
+class LocalClientsTest {
+
+    private static final String MAPS = "/api/v1/namespaces/default/configmaps";
+
+    /** Nothing listens here: a request that succeeds with this address has not used the network. */
+    private static final String NOWHERE = "https://127.0.0.1:1";
+
+    private static final KubernetesJson JSON = new KubernetesJson();
+
+    private static DavitServer server;
+
+    @BeforeAll
+    static void start(@TempDir Path directory) {
+        Keyring keyring = Keyring.in(directory, HostNames.ofApiServer("10.0.0.1"), Clock.systemUTC());
+        server = DavitServer.start(DavitServerOptions.of(MemoryStore.create(), keyring)
+                .withPort(0)
+                .withTokens(List.of(
+                        new StaticToken("admin", new Caller("admin", "", List.of("system:masters"), Map.of())),
+                        new StaticToken("guest", new Caller("guest", "", List.of(), Map.of())))));
+    }
+
+    @AfterAll
+    static void stop() {
+        server.close();
+    }
+
+    @Test
+    void writesAndReadsWithoutAConnection() {
+        try (KubernetesClient client = client(NOWHERE, "admin")) {
+            client.resource(map("plain", "größe")).create();
+            client.configMaps()
+                    .withName("plain")
+                    .edit(found -> found.edit().addToData("b", "2").build());
+
+            assertThat(client.configMaps().withName("plain").get().getData()).isEqualTo(Map.of("a", "größe", "b", "2"));
+            client.configMaps().withName("plain").delete();
+            assertThat(client.configMaps().withName("plain").get()).isNull();
+        }
+    }
+
+    @Test
+    void readsAListOfManyPieces() {
+        try (KubernetesClient client = client(NOWHERE, "admin")) {
+            String value = "x".repeat(200_000);
+            for (int i = 0; i < 10; i++) {
+                client.resource(map("large-" + i, value)
+                                .edit()
+                                .editMetadata()
+                                .addToLabels("large", "")
+                                .endMetadata()
+                                .build())
+                        .create();
+            }
+
+            assertThat(client.configMaps().withLabel("large").list().getItems())
+                    .hasSize(10)
+                    .allMatch(each -> value.equals(each.getData().get("a")));
+        }
+    }
+
+    @Test
+    void isRefusedAsAnyOtherClient() {
+        assertThat(refusal("unknown", map("refused", ""))).isEqualTo(401);
+        assertThat(refusal("guest", map("refused", ""))).isEqualTo(403);
+        assertThat(refusal("admin", map("No Name", ""))).isEqualTo(422);
+        assertThat(refusal("admin", map("huge", "x".repeat(4 << 20)))).isEqualTo(413);
+    }
+
+    @Test
+    void watchesUntilItIsClosed() throws IOException {
+        KubernetesClient client = client(NOWHERE, "admin");
+        ApiClient api = new ApiClient(client, JSON, Duration.ofSeconds(30));
+        String path = MAPS + "?fieldSelector=metadata.name%3Dwatched";
+        String now = api.list(path, ConfigMap.class).revision();
+
+        try (WatchStream<ConfigMap> events = api.watch(path, ConfigMap.class, now, Duration.ofMinutes(5))) {
+            client.resource(map("watched", "1")).create();
+            client.resource(map("watched", "2"))
+                    .fieldManager("applier")
+                    .forceConflicts()
+                    .serverSideApply();
+
+            assertThat(next(events).getMetadata().getManagedFields())
+                    .as("the fields of an update are skipped")
+                    .extracting(ManagedFieldsEntry::getFieldsV1)
+                    .containsOnlyNulls();
+            assertThat(next(events).getMetadata().getManagedFields())
+                    .filteredOn(entry -> entry.getManager().equals("applier"))
+                    .singleElement()
+                    .satisfies(entry -> assertThat(entry.getFieldsV1().getAdditionalProperties())
+                            .containsKey("f:data"));
+            int open = openWatches();
+
+            client.close();
+
+            assertThatThrownBy(events::next).isInstanceOf(IOException.class);
+            assertThat(openWatches()).isLessThan(open);
+        }
+    }
+
+    @Test
+    void usesTheNetworkForWebSockets() {
+        try (KubernetesClient client = client(server.url().toString(), "admin")) {
+            client.resource(map("informed", "1")).create();
+            var changed = client.configMaps()
+                    .withName("informed")
+                    .informOnCondition(found ->
+                            found.stream().anyMatch(each -> each.getData().containsValue("2")));
+
+            client.resource(map("informed", "2")).update();
+
+            assertThat(changed).succeedsWithin(30, TimeUnit.SECONDS);
+        }
+    }
+
+    @Test
+    void usesTheNetworkForWhatTheServerPassesOn() {
+        try (KubernetesClient connected = client(server.url().toString(), "admin");
+                KubernetesClient cutOff = client(NOWHERE, "admin")) {
+            String log = "/api/v1/namespaces/default/pods/none/log";
+
+            assertThat(connected.raw(log)).as("not found").isNull();
+            assertThatThrownBy(() -> cutOff.raw(log)).rootCause().hasMessageContaining("refused");
+        }
+    }
+
+    private static ConfigMap next(WatchStream<ConfigMap> events) throws IOException {
+        return ((WatchStream.Present<ConfigMap>) Objects.requireNonNull(events.next())).object();
+    }
+
+    private static int openWatches() {
+        try (KubernetesClient client = client(NOWHERE, "admin")) {
+            return (int) client.raw("/metrics")
+                    .lines()
+                    .filter(line -> line.startsWith("apiserver_longrunning_requests") && line.contains("configmaps"))
+                    .filter(line -> line.contains("WATCH"))
+                    .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))
+                    .sum();
+        }
+    }
+
+    private static int refusal(String token, ConfigMap map) {
+        try (KubernetesClient client = client(NOWHERE, token)) {
+            client.resource(map).create();
+            return 0;
+        } catch (KubernetesClientException e) {
+            return e.getCode();
+        }
+    }
+
+    private static ConfigMap map(String name, String value) {
+        return new ConfigMapBuilder()
+                .withNewMetadata()
+                .withNamespace("default")
+                .withName(name)
+                .endMetadata()
+                .addToData("a", value)
+                .build();
+    }
+
+    private static KubernetesClient client(String address, String token) {
+        String authority = Pem.certificates(List.of(server.options().keyring().authority()));
+        Config config = new ConfigBuilder(Config.empty())
+                .withMasterUrl(address)
+                .withCaCertData(Base64.getEncoder().encodeToString(authority.getBytes(StandardCharsets.US_ASCII)))
+                .withOauthToken(token)
+                .withNamespace("default")
+                .withRequestRetryBackoffLimit(0)
+                .build();
+        return Connections.to(config, JSON, new LocalClients(server.localCalls(), config))
+                .build();
+    }
+}
