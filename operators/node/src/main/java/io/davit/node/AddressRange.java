@@ -33,6 +33,9 @@ final class AddressRange {
     /** Of all ranges: a pod may have kept an address from when its node had another range. */
     private final Map<String, String> byAddress;
 
+    /** Where the search for a free address begins, counted from the first one for pods. */
+    private int next;
+
     private AddressRange(int first, int size, Map<String, String> byAddress) {
         this.first = first;
         this.size = size;
@@ -47,20 +50,20 @@ final class AddressRange {
     static List<AddressRange> of(List<Integer> pods) {
         Map<String, String> byAddress = new ConcurrentHashMap<>();
         List<AddressRange> ranges = new ArrayList<>();
-        int next = 0;
+        int start = 0;
         for (int room : pods) {
             int size = LEAST;
             while (size - OTHERS < room && size < ALL) {
                 size *= 2;
             }
-            next = (next + size - 1) / size * size;
-            if (next + size > ALL || size - OTHERS < room) {
+            start = (start + size - 1) / size * size;
+            if (start + size > ALL || size - OTHERS < room) {
                 throw new IllegalArgumentException(
                         "there are %,d addresses, too few for nodes and pods: take fewer nodes, or less room for pods"
                                 .formatted(ALL));
             }
-            ranges.add(new AddressRange(BLOCK + next, size, byAddress));
-            next += size;
+            ranges.add(new AddressRange(BLOCK + start, size, byAddress));
+            start += size;
         }
         return ranges;
     }
@@ -77,9 +80,13 @@ final class AddressRange {
     /** The pod's address, the same as long as it lives. */
     synchronized String of(String uid) {
         return byPod.computeIfAbsent(uid, any -> {
-            for (int i = 2; i < size - 1; i++) {
-                if (byAddress.putIfAbsent(text(first + i), uid) == null) {
-                    return text(first + i);
+            int usable = size - OTHERS;
+            for (int i = 0; i < usable; i++) {
+                int place = (next + i) % usable;
+                String address = text(first + 2 + place);
+                if (byAddress.putIfAbsent(address, uid) == null) {
+                    next = place + 1;
+                    return address;
                 }
             }
             throw new IllegalStateException("no address is left in " + block());
@@ -96,6 +103,7 @@ final class AddressRange {
         String address = byPod.remove(uid);
         if (address != null) {
             byAddress.remove(address);
+            next = 0;
         }
     }
 

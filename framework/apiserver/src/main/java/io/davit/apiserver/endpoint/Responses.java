@@ -57,7 +57,8 @@ public final class Responses {
                 : whole(response, code, body);
     }
 
-    private static Mono<Void> paced(ApiRequest request, ServerHttpResponse response, int code, Publisher<byte[]> pieces) {
+    private static Mono<Void> paced(
+            ApiRequest request, ServerHttpResponse response, int code, Publisher<byte[]> pieces) {
         return response instanceof LocalResponse local
                 ? local.send(pieces)
                 : PacedBody.send(request, netty(response, code), pieces);
@@ -93,9 +94,7 @@ public final class Responses {
         ServerHttpResponse response = prepare(request, 200, contentType);
         response.getHeaders().setContentLength(length);
         request.measurement().size(length);
-        return request.method().equals("HEAD")
-                ? response.setComplete()
-                : paced(request, response, 200, pieces);
+        return request.method().equals("HEAD") ? response.setComplete() : paced(request, response, 200, pieces);
     }
 
     /** Pieces of which nobody knows how many will come. The head goes out at once: clients wait for it before the first. */

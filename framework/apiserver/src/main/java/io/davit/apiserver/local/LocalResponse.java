@@ -28,7 +28,10 @@ public final class LocalResponse extends AbstractServerHttpResponse {
             LocalAnswer head = new LocalAnswer(
                     code == null ? HttpStatus.OK.value() : code.value(),
                     getHeaders(),
-                    Flux.from(body).doOnError(end::error).doOnComplete(end::success).doOnCancel(end::success));
+                    Flux.from(body)
+                            .doOnError(end::error)
+                            .doOnComplete(end::success)
+                            .doOnCancel(end::success));
             if (!answer.complete(head)) {
                 end.success();
             }

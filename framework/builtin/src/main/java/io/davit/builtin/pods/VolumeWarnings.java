@@ -62,10 +62,18 @@ final class VolumeWarnings {
         Field configMap = volume.get("configMap");
         Field secret = volume.get("secret");
         if (configMap.isPresent()) {
-            overlaps(files(configMap, ""), name, "ConfigMap " + Json.quote(configMap.get("name").text()), warn);
+            overlaps(
+                    files(configMap, ""),
+                    name,
+                    "ConfigMap " + Json.quote(configMap.get("name").text()),
+                    warn);
         }
         if (secret.isPresent()) {
-            overlaps(files(secret, ""), name, "Secret " + Json.quote(secret.get("secretName").text()), warn);
+            overlaps(
+                    files(secret, ""),
+                    name,
+                    "Secret " + Json.quote(secret.get("secretName").text()),
+                    warn);
         }
         overlaps(files(volume.get("downwardAPI"), ""), name, "DownwardAPI", warn);
         List<Place> projected = new ArrayList<>();
@@ -83,7 +91,8 @@ final class VolumeWarnings {
         Field configMap = source.get("configMap");
         Field secret = source.get("secret");
         if (configMap.isPresent()) {
-            all.addAll(files(configMap, "ConfigMap " + Json.quote(configMap.get("name").text())));
+            all.addAll(files(
+                    configMap, "ConfigMap " + Json.quote(configMap.get("name").text())));
         }
         if (secret.isPresent()) {
             all.addAll(files(secret, "Secret " + Json.quote(secret.get("name").text())));

@@ -7,7 +7,7 @@ import java.util.Map;
 /** An amount of each resource. A decision reads the usual three from hundreds of nodes, so these are fields. */
 final class Amounts {
 
-    private static final String PODS = "pods";
+    static final String PODS = "pods";
 
     private long cpu;
     private long memory;

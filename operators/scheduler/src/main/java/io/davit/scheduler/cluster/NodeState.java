@@ -27,7 +27,7 @@ public final class NodeState {
     private final Amounts weights;
 
     // A decision reads these from hundreds of nodes, where each look into a map would miss the processor's cache.
-    private int podCount;
+    private long podsLeft;
     private boolean everNominated;
 
     public NodeState(Node node, Collection<PodDemand> pods) {
@@ -45,6 +45,7 @@ public final class NodeState {
         this.nominated = new LinkedHashMap<>();
         this.requested = new Amounts();
         this.weights = new Amounts();
+        this.podsLeft = allocatable.of(Amounts.PODS);
         pods.forEach(this::add);
     }
 
@@ -58,7 +59,7 @@ public final class NodeState {
         this.origin = other.origin;
         this.nominated = other.nominated;
         this.pods.putAll(other.pods);
-        this.podCount = other.podCount;
+        this.podsLeft = other.podsLeft;
         this.requested = other.requested.copy();
         this.weights = other.weights.copy();
     }
@@ -114,8 +115,9 @@ public final class NodeState {
         return pods.values();
     }
 
-    public int podCount() {
-        return podCount;
+    /** Whether it has as many pods as it allows. */
+    public boolean isFull() {
+        return podsLeft <= 0;
     }
 
     /** The size of each image that is there, by its names. */
@@ -144,7 +146,7 @@ public final class NodeState {
     public void add(PodDemand pod) {
         remove(pod.uid());
         pods.put(pod.uid(), pod);
-        podCount++;
+        podsLeft--;
         requested.add(pod.requests());
         weights.add(pod.weights());
     }
@@ -152,7 +154,7 @@ public final class NodeState {
     public void remove(String uid) {
         PodDemand gone = pods.remove(uid);
         if (gone != null) {
-            podCount--;
+            podsLeft++;
             requested.subtract(gone.requests());
             weights.subtract(gone.weights());
         }

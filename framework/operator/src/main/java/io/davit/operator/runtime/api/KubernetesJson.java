@@ -3,8 +3,10 @@ package io.davit.operator.runtime.api;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
+import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.type.TypeReference;
+import com.fasterxml.jackson.core.util.JsonRecyclerPools;
 import com.fasterxml.jackson.databind.BeanDescription;
 import com.fasterxml.jackson.databind.DeserializationConfig;
 import com.fasterxml.jackson.databind.DeserializationContext;
@@ -34,8 +36,14 @@ public final class KubernetesJson {
 
     private static final String CONDITIONS = "conditions";
     private static final String GENERATION = "observedGeneration";
+    private static final int BUFFERS = 16;
 
-    private final ObjectMapper mapper = new ObjectMapper().setDefaultPropertyInclusion(JsonInclude.Include.NON_NULL);
+    /** Jackson's usual buffers belong to a thread, and each reconcile has a new one. */
+    private final ObjectMapper mapper = new ObjectMapper(JsonFactory.builder()
+                    .recyclerPool(JsonRecyclerPools.newBoundedPool(BUFFERS))
+                    .build())
+            .setDefaultPropertyInclusion(JsonInclude.Include.NON_NULL);
+
     private final KubernetesSerialization serialization;
 
     public KubernetesJson() {
@@ -45,6 +53,7 @@ public final class KubernetesJson {
         mapper.addHandler(new StatusFields());
         SimpleModule module = new SimpleModule("davit");
         module.setDeserializerModifier(new Readers());
+        module.addDeserializer(String.class, new SharedStrings());
         module.addDeserializer(Void.class, new NoStatus());
         mapper.registerModule(module);
         serialization = new KubernetesSerialization(mapper, true);

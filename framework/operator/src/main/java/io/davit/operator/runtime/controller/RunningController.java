@@ -176,7 +176,8 @@ public final class RunningController implements Cluster, AutoCloseable {
         }
     }
 
-    private static <T extends HasMetadata> Collection<Key> concerned(Change<T> change, Function<T, Collection<Key>> keys) {
+    private static <T extends HasMetadata> Collection<Key> concerned(
+            Change<T> change, Function<T, Collection<Key>> keys) {
         T before = change.before();
         T after = change.after();
         Set<Key> all = new LinkedHashSet<>();

@@ -57,8 +57,8 @@ final class Feed<T extends HasMetadata> implements AutoCloseable {
         return reflector == null ? null : reflector.get(key);
     }
 
-    Stream<T> find(String index, String indexKey) {
-        return reflectors.values().stream().flatMap(reflector -> reflector.find(index, indexKey).stream());
+    void find(String index, String indexKey, Consumer<T> found) {
+        reflectors.values().forEach(reflector -> reflector.find(index, indexKey).forEach(found));
     }
 
     Stream<T> all() {

@@ -43,9 +43,12 @@ final class IndexedObjects<T extends HasMetadata> {
 
     /** What an index has under a key. */
     synchronized List<T> find(String index, String indexKey) {
-        return places.getOrDefault(new Place(index, indexKey), Set.of()).stream()
-                .flatMap(key -> Stream.ofNullable(objects.get(key)))
-                .toList();
+        Set<Key> keys = places.get(new Place(index, indexKey));
+        return keys == null
+                ? List.of()
+                : keys.stream()
+                        .flatMap(key -> Stream.ofNullable(objects.get(key)))
+                        .toList();
     }
 
     synchronized List<Key> keys(String index, String indexKey) {

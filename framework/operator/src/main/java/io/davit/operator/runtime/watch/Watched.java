@@ -67,7 +67,7 @@ public final class Watched<T extends HasMetadata> {
     /** The objects that an index has under a key, sorted by namespace and name. */
     public List<T> find(String index, String indexKey) {
         Map<Key, T> found = new HashMap<>();
-        feed.find(index, indexKey).forEach(object -> found.put(Key.of(object), object));
+        feed.find(index, indexKey, object -> found.put(Key.of(object), object));
         recent.pending(index, indexKey).forEach(object -> found.put(Key.of(object), object));
         if (found.isEmpty()) {
             return List.of();

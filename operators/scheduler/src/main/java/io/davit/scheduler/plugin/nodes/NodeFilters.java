@@ -19,7 +19,6 @@ import java.util.Set;
 public final class NodeFilters {
 
     private static final List<String> HARD = List.of(Taints.NO_SCHEDULE, Taints.NO_EXECUTE);
-    private static final String PODS = "pods";
 
     private NodeFilters() {}
 
@@ -101,11 +100,13 @@ public final class NodeFilters {
         Map<String, Long> requests = new LinkedHashMap<>(pod.requests());
         requests.values().removeIf(amount -> amount <= 0);
         requests.keySet().removeAll(ignored);
+        String[] resources = requests.keySet().toArray(String[]::new);
+        long[] amounts = requests.values().stream().mapToLong(Long::longValue).toArray();
         return node -> {
-            boolean tooMany = node.podCount() + 1 > node.allocatable(PODS);
+            boolean tooMany = node.isFull();
             boolean tooMuch = false;
-            for (Map.Entry<String, Long> each : requests.entrySet()) {
-                tooMuch |= each.getValue() > node.free(each.getKey());
+            for (int i = 0; i < resources.length; i++) {
+                tooMuch |= amounts[i] > node.free(resources[i]);
             }
             return tooMany || tooMuch ? lack(node, requests, tooMany) : List.of();
         };

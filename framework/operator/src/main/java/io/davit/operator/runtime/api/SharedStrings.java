@@ -1,0 +1,34 @@
+package io.davit.operator.runtime.api;
+
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.databind.DeserializationContext;
+import com.fasterxml.jackson.databind.deser.std.StringDeserializer;
+import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+
+/** Returns one instance for a short value that keeps coming, such as {@code ClusterFirst}. Most strings of a cached pod are like that. */
+final class SharedStrings extends StringDeserializer {
+
+    private static final long serialVersionUID = 1;
+
+    private static final int LONGEST = 48;
+
+    /** By hash code. It needs no lock: strings are immutable, and a lost entry is only made again. */
+    private static final @Nullable String[] RECENT = new String[1 << 10];
+
+    @Override
+    public String deserialize(JsonParser parser, DeserializationContext context) throws IOException {
+        if (!parser.hasToken(JsonToken.VALUE_STRING) || parser.getTextLength() > LONGEST) {
+            return super.deserialize(parser, context);
+        }
+        String read = parser.getText();
+        int place = read.hashCode() & (RECENT.length - 1);
+        String known = RECENT[place];
+        if (known != null && known.equals(read)) {
+            return known;
+        }
+        RECENT[place] = read;
+        return read;
+    }
+}
