@@ -32,6 +32,7 @@ import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import reactor.core.publisher.Mono;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -250,7 +251,9 @@ public final class ExtensionServers implements AutoCloseable {
             byte[] body = client.send(server, AGGREGATOR, ExtensionClient.Request.get(path), (response, content) -> {
                         int code = response.status().code();
                         if (code != 200) {
-                            throw new WebhookFailure("bad status from " + url(server) + ": " + code);
+                            // a body that nobody reads is never released
+                            return content.then(
+                                    Mono.error(new WebhookFailure("bad status from " + url(server) + ": " + code)));
                         }
                         return content.aggregate().asByteArray();
                     })
