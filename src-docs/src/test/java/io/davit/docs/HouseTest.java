@@ -52,6 +52,7 @@ class HouseTest {
                     Room.CONSOLE.packages(),
                     Room.BENCH.packages(),
                     "io.davit.operator.runtime.connection..",
+                    "io.davit.app.local..",
                     "io.davit.balancer.http..",
                     "io.davit.containers.cri..",
                     "io.davit.node.server..",

@@ -30,7 +30,7 @@ import javax.net.ssl.SSLSocketFactory;
 
 /**
  * Many small pods, created by sixteen requests at a time. They are sent and read as text, over the JDK's blocking connections: this client shares the
- * machine with the server, and fabric8's would take a quarter of it.
+ * machine with the server, and fabric8's would take a fifth of it.
  */
 record Pods(String url, SSLSocketFactory tls) {
 
