@@ -12,6 +12,9 @@ final class HeapRoom {
     private static final String MOST_FREE = "MaxHeapFreeRatio";
     private static final int TIGHT = 10;
 
+    /** With so many percent free, old garbage can take another 5 % before the next marking cycle. */
+    private static final int AMPLE = 25;
+
     /** The bytes that are free at least during work. */
     private static final int ROOM = 96 << 20;
 
@@ -57,7 +60,7 @@ final class HeapRoom {
     private int leastNow() {
         Runtime runtime = Runtime.getRuntime();
         long size = runtime.totalMemory();
-        if (100 * runtime.freeMemory() >= most * size) {
+        if (100 * runtime.freeMemory() >= AMPLE * size) {
             ampleSize = size;
         }
         return size == ampleSize ? Math.min(TIGHT, least) : least;
