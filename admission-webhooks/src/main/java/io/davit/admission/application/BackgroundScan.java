@@ -9,6 +9,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
 import java.time.Clock;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -25,6 +26,7 @@ final class BackgroundScan implements Runnable {
     private final Clock clock;
     private final MultiGauge results;
     private volatile @Nullable Reports last;
+    private volatile Map<Reports.Tally, Long> tallies = Map.of();
 
     BackgroundScan(
             PolicySet policies, ClusterReader cluster, Reports.Limits limits, Clock clock, MeterRegistry meters) {
@@ -56,18 +58,14 @@ final class BackgroundScan implements Runnable {
     public void run() {
         Reports reports = new Reports(limits, clock.instant());
         Scan.run(policies, cluster, reports);
-        results.register(
-                reports.tallies().entrySet().stream()
-                        .<MultiGauge.Row<?>>map(each -> MultiGauge.Row.of(
-                                Tags.of(
-                                        "policy",
-                                        each.getKey().policy(),
-                                        "result",
-                                        each.getKey().status().name()),
-                                each.getValue()))
-                        .toList(),
-                true);
         last = reports;
+        tallies = reports.tallies();
+        // Gauges stay from scan to scan: a scrape that sees one being replaced gets it twice, and fails.
+        results.register(tallies.keySet().stream()
+                .<MultiGauge.Row<?>>map(each -> MultiGauge.Row.of(
+                        Tags.of("policy", each.policy(), "result", each.status().name()),
+                        () -> tallies.getOrDefault(each, 0L)))
+                .toList());
         reports.missed().forEach((resource, why) -> LOG.warn("The scan has left out {}: {}", resource, why));
         LOG.info("Scanned {} objects", reports.objects());
     }
