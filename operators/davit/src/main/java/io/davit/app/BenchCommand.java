@@ -45,6 +45,9 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true)
 final class BenchCommand implements Callable<Integer> {
 
+    /** From so many nodes on, the launcher gives a server huge pages. */
+    private static final int MANY_NODES = 100;
+
     private static final int OBJECTS = 50_000;
     private static final int OBJECTS_SHORT = 3_000;
 
@@ -217,6 +220,9 @@ final class BenchCommand implements Callable<Integer> {
         Path kubeconfig = directory.resolve("kubeconfig");
         Path errors = directory.resolve("errors");
         List<String> command = new ArrayList<>(options().server());
+        if (nodes >= MANY_NODES && hasHugePages()) {
+            command.add(1, "-XX:+UseTransparentHugePages");
+        }
         command.addAll(List.of("--in-memory", "--port", "0", "--kubeconfig", kubeconfig.toString()));
         command.addAll(List.of("--nodes", Integer.toString(nodes)));
         try (ServerProcess server = ServerProcess.start(command, errors)) {
@@ -227,6 +233,11 @@ final class BenchCommand implements Callable<Integer> {
             Files.deleteIfExists(errors);
             Files.delete(directory);
         }
+    }
+
+    private static boolean hasHugePages() throws IOException {
+        Path mode = Path.of("/sys/kernel/mm/transparent_hugepage/enabled");
+        return Files.isReadable(mode) && !Files.readString(mode).contains("[never]");
     }
 
     private String storeAlone() {
