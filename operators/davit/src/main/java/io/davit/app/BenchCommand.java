@@ -45,7 +45,7 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true)
 final class BenchCommand implements Callable<Integer> {
 
-    /** From so many nodes on, the launcher gives a server huge pages. */
+    /** The launcher enables huge pages for this many nodes or more, and so does the benchmark. */
     private static final int MANY_NODES = 100;
 
     private static final int OBJECTS = 50_000;

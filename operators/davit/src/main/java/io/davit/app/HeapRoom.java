@@ -12,7 +12,7 @@ final class HeapRoom {
     private static final String MOST_FREE = "MaxHeapFreeRatio";
     private static final int TIGHT = 10;
 
-    /** With so many percent free, old garbage can take another 5 % before the next marking cycle. */
+    /** The free percentage at which a heap keeps its size. It leaves 5 % for old garbage before marking starts at 80 %. */
     private static final int AMPLE = 25;
 
     /** The bytes that are free at least during work. */
