@@ -289,10 +289,14 @@ public class ApiServerConfiguration {
         return new LocalCalls(handler, api::forwards, eventLoops.onServer(LoopResources.DEFAULT_NATIVE));
     }
 
-    /** Threads of its own: an application around this server disposes of the shared ones when it stops. */
+    /**
+     * Threads of its own: an application around this server disposes of the shared ones when it stops. There is one for each processor.
+     * Reactor Netty's minimum of four costs a fifth of the throughput on two processors.
+     */
     @Bean(destroyMethod = "dispose")
     LoopResources eventLoops() {
-        return LoopResources.create("davit-http");
+        return LoopResources.create(
+                "davit-http", Math.max(2, Runtime.getRuntime().availableProcessors()), true);
     }
 
     @Bean
