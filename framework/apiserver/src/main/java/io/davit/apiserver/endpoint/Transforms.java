@@ -13,14 +13,17 @@ import io.davit.model.GroupVersion;
 import io.davit.model.GroupVersionKind;
 import io.davit.model.json.Json;
 import io.davit.registry.cache.CachedObject;
+import io.davit.registry.cache.ServedObjects;
 import io.davit.registry.resource.ServedVersion;
 import java.time.Clock;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Scheduler;
 import reactor.core.scheduler.Schedulers;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
@@ -32,7 +35,8 @@ final class Transforms {
     /** A text with more objects is sent while it is made, and so has no {@code Content-Length}. */
     private static final int MANY = 1_000;
 
-    private static final int PARTS_AHEAD = 8;
+    private static final int PARTS_AHEAD = 4;
+    private static final Scheduler LONG_WORK = Schedulers.fromExecutor(Workers.LONG);
 
     private final Clock clock;
 
@@ -68,55 +72,59 @@ final class Transforms {
                         ? served.definition().kind()
                         : GroupVersion.parse(version(frame)).kind("PartialObjectMetadata");
                 frame.remove("items");
-                ProtobufList list = new ProtobufList(frame, kind, served.bytes(objects));
-                if (!list.isEncoded()) {
-                    return Responses.pieces(request, form.contentType(), list.length(), ahead(list));
-                }
-                list.forEachRemaining(body::add);
-            } else {
-                TextList list = new TextList(frame, elements(served, objects, transformer, form), form);
-                if (objects.size() > MANY) {
-                    return stream(request, form, list);
-                }
-                list.forEachRemaining(body::add);
+                ServedObjects items = served.bytes(objects);
+                return protobuf(request, form, new ProtobufList(frame, kind, items, items::length));
             }
+            TextList list = new TextList(frame, objects.size(), elements(served, objects, transformer, form), form);
+            if (objects.size() > MANY) {
+                return stream(request, form, list);
+            }
+            IntStream.range(0, list.parts()).mapToObj(list::part).forEach(body::add);
         }
         return Responses.pieces(request, form.contentType(), body.length(), body.send());
     }
 
-    private static Mono<Void> stream(ApiRequest request, Negotiated form, Iterator<byte[]> parts) {
+    /** Goes through the parts twice, since their length comes first. */
+    private static Mono<Void> protobuf(ApiRequest request, Negotiated form, ProtobufList list) {
+        Flux<byte[]> parts =
+                list.isEncoded() ? Flux.range(0, list.parts()).map(list::part) : ahead(list.parts(), list::part);
+        return parts.reduce(0L, (sum, part) -> sum + part.length).flatMap(itemBytes -> {
+            byte[] head = list.head(itemBytes);
+            byte[] tail = list.tail();
+            return Responses.pieces(
+                    request,
+                    form.contentType(),
+                    head.length + itemBytes + tail.length,
+                    parts.startWith(head).concatWithValues(tail));
+        });
+    }
+
+    private static Mono<Void> stream(ApiRequest request, Negotiated form, TextList list) {
         AtomicLong length = new AtomicLong();
-        Flux<byte[]> made = ahead(parts).doOnNext(part -> request.measurement().size(length.addAndGet(part.length)));
+        Flux<byte[]> made = ahead(list.parts(), list::part)
+                .doOnNext(part -> request.measurement().size(length.addAndGet(part.length)));
         return Responses.stream(request, form.contentType(), made);
     }
 
-    /** Makes the next parts while the client reads one. */
-    private static Flux<byte[]> ahead(Iterator<byte[]> parts) {
-        return Flux.<byte[]>generate(sink -> {
-                    if (parts.hasNext()) {
-                        sink.next(parts.next());
-                    } else {
-                        sink.complete();
-                    }
-                })
-                .subscribeOn(Schedulers.fromExecutor(Workers.LONG))
-                .limitRate(PARTS_AHEAD);
+    /** Makes the next parts, several at a time, while the client reads one. */
+    private static Flux<byte[]> ahead(int parts, IntFunction<byte[]> part) {
+        return Flux.range(0, parts)
+                .flatMapSequential(
+                        number -> Mono.fromSupplier(() -> part.apply(number)).subscribeOn(LONG_WORK), PARTS_AHEAD, 1);
     }
 
     private static String version(ObjectNode frame) {
         return frame.path("apiVersion").asString("");
     }
 
-    private static Iterator<ObjectNode> elements(
+    private static IntFunction<ObjectNode> elements(
             ServedVersion served, List<CachedObject> objects, Transformer transformer, Negotiated form) {
         boolean copies = transformer.showsOnlyMetadata() && form.encoding() == Encoding.JSON && !form.pretty();
-        Iterator<byte[]> shown = served.bytes(objects).iterator();
-        return objects.stream()
-                .map(object -> copies
-                        ? Viewed.ofMetadata(served, object, shown.next())
-                        : Viewed.of(served, object, shown.next()))
-                .map(transformer::element)
-                .iterator();
+        List<byte[]> shown = served.bytes(objects);
+        return index -> transformer.element(
+                copies
+                        ? Viewed.ofMetadata(served, objects.get(index), shown.get(index))
+                        : Viewed.of(served, objects.get(index), shown.get(index)));
     }
 
     /** A list of objects as they are, without them. */

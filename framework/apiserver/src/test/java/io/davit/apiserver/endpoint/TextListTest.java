@@ -29,7 +29,8 @@ class TextListTest {
             whole.withArrayProperty("items").addAll(elements);
             ByteArrayOutputStream sent = new ByteArrayOutputStream();
 
-            new TextList(frame(), elements.iterator(), form).forEachRemaining(sent::writeBytes);
+            TextList list = new TextList(frame(), count, elements::get, form);
+            IntStream.range(0, list.parts()).mapToObj(list::part).forEach(sent::writeBytes);
 
             assertThat(sent.toString(UTF_8)).isEqualTo(new String(Writing.bytes(whole, form), UTF_8));
         }

@@ -5,111 +5,105 @@ import io.davit.model.GroupVersion;
 import io.davit.model.GroupVersionKind;
 import io.davit.model.json.Json;
 import java.io.ByteArrayOutputStream;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.Iterator;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntUnaryOperator;
+import java.util.stream.IntStream;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A list in its envelope, in parts that belong together in their order. The envelope begins with the length of all items, so those of a long list are
+ * A list in its envelope, in parts that any threads may make at the same time. The envelope begins with the length of all items, so those of a long list are
  * encoded twice: to be measured, and when their part is asked for. They are never all in memory.
  */
-public final class ProtobufList implements Iterator<byte[]> {
+public final class ProtobufList {
 
     /** The number of the field {@code items} in every list, behind {@code metadata}. */
     private static final int ITEMS = 2;
 
+    /** About how many bytes of JSON go into a part. */
     private static final int PART = 256 * 1024;
 
-    /** Items of about so many bytes are encoded only once. */
-    private static final long KEPT = 16L << 20;
+    /** The items of so many parts are encoded only once. */
+    private static final int KEPT = 64;
 
+    private final ObjectNode list;
     private final List<byte[]> items;
     private final StructType itemType;
-    private final JsonIndex index = new JsonIndex();
-    private final WireWriter out = new WireWriter();
-    private final MessageWriter writer = new MessageWriter(index, out);
-    private final ByteArrayOutputStream part = new ByteArrayOutputStream();
-    private final Deque<byte[]> ready = new ArrayDeque<>();
-    private final byte[] tail;
-    private final long length;
 
-    /** The first item that is in no part yet. */
-    private int next;
+    /** The first item of each part, and then the number of all. */
+    private final List<Integer> starts = new ArrayList<>();
 
-    private boolean ended;
+    private final List<byte[]> kept;
 
     /**
      * @param list without its items
      * @param items their JSON, of which the fields of {@code kind} are taken
+     * @param itemLength the length of an item's JSON by its index
      */
-    public ProtobufList(ObjectNode list, GroupVersionKind kind, List<byte[]> items) {
+    public ProtobufList(ObjectNode list, GroupVersionKind kind, List<byte[]> items, IntUnaryOperator itemLength) {
+        this.list = list;
         this.items = items;
         this.itemType = Protobuf.type(kind);
-        long itemBytes = 0;
-        while (next < items.size() && itemBytes < KEPT) {
-            ready.add(nextItems());
-            itemBytes += ready.getLast().length;
+        long filled = PART;
+        for (int item = 0; item < items.size(); item++) {
+            if (filled >= PART) {
+                starts.add(item);
+                filled = 0;
+            }
+            filled += itemLength.applyAsInt(item);
         }
-        for (int i = next; i < items.size(); i++) {
-            encode(i);
-            itemBytes += out.size();
-        }
-        ready.addFirst(head(list, itemBytes));
-        out.clear();
-        Envelope.open(out);
-        tail = out.toBytes();
-        length = ready.getFirst().length + itemBytes + tail.length;
+        starts.add(items.size());
+        this.kept = IntStream.range(0, Math.min(KEPT, parts()))
+                .mapToObj(this::encode)
+                .toList();
     }
 
-    /** The bytes of all parts together. */
-    public long length() {
-        return length;
-    }
-
-    /** Whether no item has to be encoded again. */
+    /** Whether all parts are ready. */
     public boolean isEncoded() {
-        return next == items.size();
+        return kept.size() == parts();
     }
 
-    @Override
-    public boolean hasNext() {
-        return !ended;
+    public int parts() {
+        return starts.size() - 1;
     }
 
-    @Override
-    public byte[] next() {
-        if (!ready.isEmpty()) {
-            return ready.remove();
-        }
-        ended = isEncoded();
-        return ended ? tail : nextItems();
+    /** Some of the items. */
+    public byte[] part(int number) {
+        return number < kept.size() ? kept.get(number) : encode(number);
     }
 
-    private byte[] head(ObjectNode list, long itemBytes) {
+    /** What stands before the parts, which have so many bytes together. */
+    public byte[] head(long itemBytes) {
         String apiVersion = list.path("apiVersion").asString("");
         String kind = list.path("kind").asString("");
-        out.clear();
+        JsonIndex index = new JsonIndex();
+        WireWriter out = new WireWriter();
         index.read(Json.bytes(list));
-        writer.write(Protobuf.type(GroupVersion.parse(apiVersion).kind(kind)));
+        new MessageWriter(index, out)
+                .write(Protobuf.type(GroupVersion.parse(apiVersion).kind(kind)));
         Envelope.begin(out, apiVersion, kind, itemBytes);
         return out.toBytes();
     }
 
-    private byte[] nextItems() {
-        part.reset();
-        while (next < items.size() && part.size() < PART) {
-            encode(next++);
-            out.copyTo(part);
-        }
-        return part.toByteArray();
+    /** What stands behind the parts. */
+    public byte[] tail() {
+        WireWriter out = new WireWriter();
+        Envelope.open(out);
+        return out.toBytes();
     }
 
-    private void encode(int item) {
-        out.clear();
-        index.read(items.get(item));
-        writer.write(itemType);
-        out.enclose(ITEMS, 0);
+    private byte[] encode(int part) {
+        JsonIndex index = new JsonIndex();
+        WireWriter out = new WireWriter();
+        MessageWriter writer = new MessageWriter(index, out);
+        ByteArrayOutputStream all = new ByteArrayOutputStream();
+        for (int item = starts.get(part); item < starts.get(part + 1); item++) {
+            out.clear();
+            index.read(items.get(item));
+            writer.write(itemType);
+            out.enclose(ITEMS, 0);
+            out.copyTo(all);
+        }
+        return all.toByteArray();
     }
 }

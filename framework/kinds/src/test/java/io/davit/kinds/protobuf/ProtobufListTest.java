@@ -23,17 +23,22 @@ class ProtobufListTest {
                 IntStream.range(0, size).mapToObj(i -> map("b".repeat(300) + i)).toList();
         ByteArrayOutputStream parts = new ByteArrayOutputStream();
 
+        List<byte[]> json = items.stream().map(Json::bytes).toList();
         ProtobufList encoded = new ProtobufList(
-                list,
-                new GroupVersion("", "v1").kind("ConfigMap"),
-                items.stream().map(Json::bytes).toList());
+                list, new GroupVersion("", "v1").kind("ConfigMap"), json, item -> json.get(item).length);
         assertThat(encoded.isEncoded()).isEqualTo(size < 30_000);
-        encoded.forEachRemaining(parts::writeBytes);
+        List<byte[]> all = IntStream.range(0, encoded.parts())
+                .parallel()
+                .mapToObj(encoded::part)
+                .toList();
+        parts.writeBytes(
+                encoded.head(all.stream().mapToLong(part -> part.length).sum()));
+        all.forEach(parts::writeBytes);
+        parts.writeBytes(encoded.tail());
 
         ObjectNode whole = list.deepCopy();
         items.forEach(whole.putArray("items")::add);
         assertThat(parts.toByteArray()).isEqualTo(Protobuf.encode(whole));
-        assertThat(encoded.length()).isEqualTo(parts.size());
     }
 
     @ParameterizedTest
