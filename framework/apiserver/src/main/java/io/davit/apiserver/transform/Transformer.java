@@ -105,6 +105,11 @@ public final class Transformer {
         return transform instanceof Transform.None;
     }
 
+    /** Whether documents are Tables, whose cells depend on the time. */
+    public boolean makesTables() {
+        return transform instanceof Transform.Table;
+    }
+
     /** Whether elements have nothing of an object but its cells and metadata. */
     public boolean showsOnlyMetadata() {
         return !(transform instanceof Transform.None) && include != IncludeObject.OBJECT;

@@ -8,6 +8,7 @@ import io.davit.apiserver.transform.Viewed;
 import io.davit.kinds.protobuf.Protobuf;
 import io.davit.model.error.ApiException;
 import io.davit.model.json.Json;
+import io.davit.registry.cache.CacheEvent;
 import io.davit.registry.cache.CachedObject;
 import io.davit.registry.cache.StoredJson;
 import io.davit.registry.resource.ServedVersion;
@@ -34,7 +35,7 @@ public final class TransformedFrames implements Frames {
         this.served = served;
         this.encoding = encoding;
         this.transformer = transformer;
-        this.beforeMetadata = encoding == Encoding.PROTOBUF ? null : transformer.beforeMetadata();
+        this.beforeMetadata = transformer.beforeMetadata();
     }
 
     @Override
@@ -43,10 +44,27 @@ public final class TransformedFrames implements Frames {
         if (encoding == Encoding.PROTOBUF && transformer.changesNothing()) {
             return Protobuf.watchFrame(type, json);
         }
-        return beforeMetadata != null && served.current().showsAsStored(object)
+        return encoding != Encoding.PROTOBUF
+                        && beforeMetadata != null
+                        && served.current().showsAsStored(object)
                 ? metadataLine(type, json)
                 : frame(type, Viewed.of(served, object, json));
     }
+
+    @Override
+    public byte[] event(String type, CachedObject object, CacheEvent from) {
+        return transformer.makesTables()
+                ? event(type, object)
+                : from.frame(
+                        new Shared(served.current().codec().view(), type, encoding, beforeMetadata),
+                        () -> event(type, object));
+    }
+
+    private record Shared(
+            Object view,
+            String type,
+            Encoding encoding,
+            @Nullable String beforeMetadata) {}
 
     /** A garbage collector watches the metadata of every object, so these are copied and not parsed. */
     private byte[] metadataLine(String type, byte[] stored) {

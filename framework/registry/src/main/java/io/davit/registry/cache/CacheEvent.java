@@ -1,5 +1,6 @@
 package io.davit.registry.cache;
 
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,6 +10,9 @@ import org.jspecify.annotations.Nullable;
 public final class CacheEvent {
 
     private static final int OVERHEAD = 256;
+
+    /** Enough for JSON, protobuf and metadata. */
+    private static final int FRAMES = 3;
 
     private final long revision;
     private final String key;
@@ -80,15 +84,26 @@ public final class CacheEvent {
         next = event;
     }
 
-    /** Bytes that are the same for many watchers are made once. */
-    public byte[] frame(Object kind, java.util.function.Supplier<byte[]> make) {
-        Frame known = frame;
-        if (known == null || !known.kind.equals(kind)) {
-            known = new Frame(kind, make.get());
-            frame = known;
+    /**
+     * Bytes that are the same for many watchers are made once. Two threads may make the same ones at the same time.
+     *
+     * @param kind equal for watchers that get the same bytes; only the first {@value #FRAMES} kinds are kept
+     */
+    public byte[] frame(Object kind, Supplier<byte[]> make) {
+        int kept = 0;
+        for (Frame known = frame; known != null; known = known.other) {
+            if (known.kind.equals(kind)) {
+                return known.bytes;
+            }
+            kept++;
         }
-        return known.bytes;
+        byte[] made = make.get();
+        if (kept < FRAMES) {
+            frame = new Frame(kind, made, frame);
+        }
+        return made;
     }
 
-    private record Frame(Object kind, byte[] bytes) {}
+    private record Frame(
+            Object kind, byte[] bytes, @Nullable Frame other) {}
 }
