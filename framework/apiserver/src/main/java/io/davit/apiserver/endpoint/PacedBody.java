@@ -70,6 +70,7 @@ final class PacedBody extends Mono<Void> {
         private int underWay;
         private long progress;
         private boolean asked;
+        private boolean asking;
         private boolean writing;
         private boolean due;
         private boolean watched;
@@ -99,12 +100,19 @@ final class PacedBody extends Mono<Void> {
 
         @Override
         public void onNext(byte[] next) {
-            channel.eventLoop().execute(() -> {
-                piece = next;
-                sent = 0;
-                asked = false;
-                write();
-            });
+            // a source that answers at once would keep the event loop from its other connections
+            if (channel.eventLoop().inEventLoop() && !asking) {
+                take(next);
+            } else {
+                channel.eventLoop().execute(() -> take(next));
+            }
+        }
+
+        private void take(byte[] next) {
+            piece = next;
+            sent = 0;
+            asked = false;
+            write();
         }
 
         @Override
@@ -176,7 +184,9 @@ final class PacedBody extends Mono<Void> {
                 watch();
             } else if (!asked) {
                 asked = true;
+                asking = true;
                 source.request(1);
+                asking = false;
             }
         }
 

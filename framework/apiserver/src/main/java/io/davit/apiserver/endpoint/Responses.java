@@ -10,7 +10,9 @@ import io.davit.apiserver.status.Statuses;
 import io.davit.model.error.ApiException;
 import io.davit.model.json.Json;
 import io.netty.buffer.Unpooled;
+import io.netty.channel.EventLoop;
 import java.nio.charset.StandardCharsets;
+import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatusCode;
@@ -72,6 +74,16 @@ public final class Responses {
     static HttpServerResponse netty(ServerHttpResponse response, int code) {
         HttpServerResponse netty = ServerHttpResponseDecorator.getNativeResponse(response);
         return netty.status(code);
+    }
+
+    /** The event loop that writes the answer; null for a local request. */
+    static @Nullable EventLoop eventLoop(ApiRequest request) {
+        ServerHttpResponse response = request.exchange().getResponse();
+        if (response instanceof LocalResponse) {
+            return null;
+        }
+        Connection connection = ServerHttpResponseDecorator.getNativeResponse(response);
+        return connection.channel().eventLoop();
     }
 
     /** Whether it is too late for a refusal: an answer has begun, or nobody is there to read one. */

@@ -82,7 +82,9 @@ final class WatchEndpoint {
         }
         request.trail().started(HttpStatus.OK.value());
         return Responses.stream(
-                request, form.watchContentType(), stream.batches().takeUntilOther(ending.asMono()));
+                request,
+                form.watchContentType(),
+                stream.batches(Responses.eventLoop(request)).takeUntilOther(ending.asMono()));
     }
 
     private Frames frames(ApiRequest request, ServedVersion served, Negotiated form) {

@@ -22,6 +22,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -38,6 +40,8 @@ import reactor.core.scheduler.Schedulers;
 /**
  * One watch as a stream of frames, sent only as fast as its reader takes them. A reader that falls behind by more than the log keeps is
  * disconnected, to resume from the last version it has seen: writers never wait for readers. Nothing is done by the thread that asks for more.
+ * A few small changes are sent by the event loop of the connection, which saves two hand-overs between threads; all other frames are made by threads
+ * of their own.
  *
  * @see <a href="https://kubernetes.io/docs/reference/using-api/api-concepts/#efficient-detection-of-changes">Efficient detection of changes</a>
  */
@@ -47,10 +51,13 @@ public final class WatchStream {
     private static final Duration PATIENCE = Duration.ofSeconds(3);
     private static final int BATCH = 64 * 1024;
 
+    /** How much of the log an event loop may turn into frames at a time. */
+    private static final int LITTLE = 32 * 1024;
+
     /** Where frames are made that somebody else may have to convert: nobody waits for those but their own readers. */
     private static final Executor WAITERS = Executors.newVirtualThreadPerTaskExecutor();
 
-    /** Threads that make and hand over the frames of all watches. */
+    /** Threads that make and hand over the frames that no event loop does. */
     private static final Executor SENDERS = Executors.newFixedThreadPool(
             Runtime.getRuntime().availableProcessors(),
             Thread.ofPlatform().name("watch-", 0).daemon().factory());
@@ -127,12 +134,16 @@ public final class WatchStream {
 
     /** Frame by frame. */
     public Flux<byte[]> frames() {
-        return Flux.from(subscriber -> new Running(subscriber, 1).begin());
+        return Flux.from(subscriber -> new Running(subscriber, 1, null).begin());
     }
 
-    /** As many frames together as are ready, up to some size. */
-    public Flux<byte[]> batches() {
-        return Flux.from(subscriber -> new Running(subscriber, BATCH).begin());
+    /**
+     * As many frames together as are ready, up to some size.
+     *
+     * @param eventLoop that of the reader's connection; null when there is none
+     */
+    public Flux<byte[]> batches(@Nullable ScheduledExecutorService eventLoop) {
+        return Flux.from(subscriber -> new Running(subscriber, BATCH, eventLoop).begin());
     }
 
     /** The stream while it runs. Signals are serialised by the work-in-progress counter. */
@@ -140,6 +151,8 @@ public final class WatchStream {
 
         private final Subscriber<? super byte[]> subscriber;
         private final int batch;
+        private final @Nullable ScheduledExecutorService eventLoop;
+        private final Runnable sendLittle = this::sendLittle;
         private final AtomicLong requested = new AtomicLong();
         /** At work from the beginning: changes and requests that come while the stream opens are seen when it is open. */
         private final AtomicInteger working = new AtomicInteger(1);
@@ -162,7 +175,8 @@ public final class WatchStream {
         /** Whether the last batch was full: waiting would then only slow the stream down. */
         private boolean backlog;
 
-        Running(Subscriber<? super byte[]> subscriber, int batch) {
+        Running(Subscriber<? super byte[]> subscriber, int batch, @Nullable ScheduledExecutorService eventLoop) {
+            this.eventLoop = eventLoop;
             this.subscriber = subscriber;
             this.batch = batch;
         }
@@ -265,16 +279,49 @@ public final class WatchStream {
 
         /** Called by whoever writes or has taken something, who must not be held up: the sending is left to another thread. */
         private void wake() {
-            if (working.getAndIncrement() != 0) {
+            if (working.getAndIncrement() == 0) {
+                dispatch();
+            }
+        }
+
+        private void dispatch() {
+            long wait = backlog ? 0 : rate.take(System.nanoTime());
+            if (eventLoop != null && !beginning && !backlog) {
+                onEventLoop(eventLoop, wait);
+            } else if (wait == 0) {
+                handOver();
+            } else {
+                var _ = Schedulers.parallel().schedule(this::handOver, wait, TimeUnit.NANOSECONDS);
+            }
+        }
+
+        private void onEventLoop(ScheduledExecutorService loop, long wait) {
+            try {
+                if (wait == 0) {
+                    loop.execute(sendLittle);
+                } else {
+                    var _ = loop.schedule(sendLittle, wait, TimeUnit.NANOSECONDS);
+                }
+            } catch (RejectedExecutionException stopped) {
+                cancel();
+            }
+        }
+
+        private void sendLittle() {
+            int missed = working.get();
+            Watcher open = watcher;
+            if (open == null || served.current().waits() || !open.hasAtMost(LITTLE)) {
+                handOver();
                 return;
             }
-            Executor sender = served.current().waits() ? WAITERS : SENDERS;
-            long wait = backlog ? 0 : rate.take(System.nanoTime());
-            if (wait == 0) {
-                sender.execute(this::goOn);
-            } else {
-                var _ = Schedulers.parallel().schedule(() -> sender.execute(this::goOn), wait, TimeUnit.NANOSECONDS);
+            send();
+            if (working.addAndGet(-missed) != 0) {
+                dispatch();
             }
+        }
+
+        private void handOver() {
+            (served.current().waits() ? WAITERS : SENDERS).execute(this::goOn);
         }
 
         private void goOn() {

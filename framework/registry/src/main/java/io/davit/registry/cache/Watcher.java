@@ -63,6 +63,15 @@ public final class Watcher implements AutoCloseable {
         return !older.isEmpty() || at.next() != null;
     }
 
+    /** Whether the unread changes hold no more than about so many bytes. */
+    public boolean hasAtMost(long bytes) {
+        long left = bytes;
+        for (CacheEvent event = at.next(); event != null && left >= 0; event = event.next()) {
+            left -= event.weight();
+        }
+        return left >= 0 && older.isEmpty();
+    }
+
     /** The last event of the log that was read. */
     CacheEvent place() {
         return at;

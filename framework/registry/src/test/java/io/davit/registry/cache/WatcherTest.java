@@ -11,6 +11,8 @@ import io.davit.storage.Subscription;
 import io.davit.storage.WatchListener;
 import io.davit.storage.memory.MemoryStore;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
@@ -35,6 +37,38 @@ class WatcherTest {
             assertThat(watcher.next()).isNotNull();
             assertThat(watcher.hasNext()).isFalse();
         }
+    }
+
+    @Test
+    void tellsWhetherLittleIsUnread() {
+        try (MemoryStore store = MemoryStore.create();
+                ObjectCache cache = ObjectCache.open(store, "/registry/things/")) {
+            Watcher watcher = cache.watch(cache.revision(), () -> {});
+            store.compareAndSet("/registry/things/a", 0, OBJECT);
+            assertThat(watcher.hasAtMost(500)).isTrue();
+
+            store.compareAndSet("/registry/things/b", 0, OBJECT);
+            assertThat(watcher.hasAtMost(500)).isFalse();
+
+            assertThat(watcher.next()).isNotNull();
+            assertThat(watcher.hasAtMost(500)).isTrue();
+        }
+    }
+
+    @Test
+    void anEventKeepsItsFirstThreeFrames() {
+        CacheEvent event = new CacheEvent(1, "/registry/things/a", null, null, 0, 1);
+        List<String> made = new ArrayList<>();
+
+        for (String kind : List.of("a", "b", "a", "c", "d", "b", "c", "d")) {
+            byte[] frame = event.frame(kind, () -> {
+                made.add(kind);
+                return kind.getBytes(StandardCharsets.UTF_8);
+            });
+            assertThat(frame).asString(StandardCharsets.UTF_8).isEqualTo(kind);
+        }
+
+        assertThat(made).containsExactly("a", "b", "c", "d", "d");
     }
 
     @Test

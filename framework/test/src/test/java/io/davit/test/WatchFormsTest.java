@@ -1,0 +1,103 @@
+package io.davit.test;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.davit.kinds.protobuf.Protobuf;
+import io.davit.model.json.Json;
+import io.davit.pki.ClientTls;
+import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.io.BufferedReader;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
+import tools.jackson.databind.JsonNode;
+
+/** Watchers share the bytes of an event, and small and large events are sent by different threads. Neither shows to a client. */
+@ExtendWith(DavitExtension.class)
+class WatchFormsTest {
+
+    private static final String METADATA = ";as=PartialObjectMetadata;v=v1;g=meta.k8s.io";
+    private static final int OBJECTS = 120;
+
+    @Test
+    @Timeout(60)
+    void eachWatcherGetsEveryEventInOrderAndInItsOwnForm(RunningDavit davit, KubernetesClient client) throws Exception {
+        HttpClient http = HttpClient.newBuilder()
+                .sslContext(ClientTls.trustingAnybody(null))
+                .build();
+        try (BufferedReader json = lines(watch(http, davit, "application/json"));
+                BufferedReader metadata = lines(watch(http, davit, "application/json" + METADATA));
+                DataInputStream protobuf = new DataInputStream(watch(http, davit, Protobuf.MEDIA_TYPE));
+                DataInputStream binaryMetadata =
+                        new DataInputStream(watch(http, davit, Protobuf.MEDIA_TYPE + METADATA))) {
+            for (int number = 0; number < OBJECTS; number++) {
+                create(client, number);
+            }
+
+            for (int number = 0; number < OBJECTS; number++) {
+                String line = json.readLine();
+                JsonNode whole = Json.parse(line).path("object");
+                assertThat(whole.at("/metadata/name").asString()).isEqualTo(name(number));
+                assertThat(whole.at("/data/value").asString()).isEqualTo(value(number));
+
+                JsonNode partial = Json.parse(metadata.readLine()).path("object");
+                assertThat(partial.path("kind").asString()).isEqualTo("PartialObjectMetadata");
+                assertThat(partial.path("metadata")).isEqualTo(whole.path("metadata"));
+
+                assertThat(frame(protobuf)).contains("ConfigMap", name(number), value(number));
+                assertThat(frame(binaryMetadata))
+                        .contains("PartialObjectMetadata", name(number))
+                        .doesNotContain(value(number));
+            }
+        } finally {
+            http.shutdownNow();
+        }
+    }
+
+    private static InputStream watch(HttpClient http, RunningDavit davit, String accept)
+            throws IOException, InterruptedException {
+        HttpRequest request = HttpRequest.newBuilder(
+                        davit.url().resolve("/api/v1/namespaces/default/configmaps?watch=true&labelSelector=forms"))
+                .header("Authorization", "Bearer " + davit.tokenOf("admin"))
+                .header("Accept", accept)
+                .build();
+        return http.send(request, BodyHandlers.ofInputStream()).body();
+    }
+
+    private static void create(KubernetesClient client, int number) {
+        client.resource(new ConfigMapBuilder()
+                        .withNewMetadata()
+                        .withName(name(number))
+                        .withNamespace("default")
+                        .addToLabels("forms", "all")
+                        .endMetadata()
+                        .addToData("value", value(number))
+                        .build())
+                .create();
+    }
+
+    private static String name(int number) {
+        return "form-%03d".formatted(number);
+    }
+
+    private static String value(int number) {
+        return ("<" + number + ">").repeat(number % 30 == 7 ? 10_000 : 3);
+    }
+
+    private static BufferedReader lines(InputStream stream) {
+        return new BufferedReader(new InputStreamReader(stream, UTF_8));
+    }
+
+    private static String frame(DataInputStream stream) throws IOException {
+        return new String(stream.readNBytes(stream.readInt()), UTF_8);
+    }
+}
