@@ -1,11 +1,13 @@
 package io.davit.apiserver.security;
 
+import io.davit.apiserver.local.LocalRequest;
 import io.davit.model.error.ApiException;
 import io.davit.model.json.Json;
 import io.davit.rbac.Action;
 import io.davit.rbac.Authorizer;
 import io.davit.rbac.User;
 import io.davit.registry.request.Caller;
+import io.netty.util.AsciiString;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -15,6 +17,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.springframework.http.HttpHeaders;
+import org.springframework.http.server.reactive.ServerHttpRequest;
+import org.springframework.http.server.reactive.ServerHttpRequestDecorator;
+import reactor.netty.http.server.HttpServerRequest;
 
 /**
  * Lets a caller act as somebody else whom the {@code Impersonate-} headers name, if she may.
@@ -38,13 +43,26 @@ final class Impersonation {
     }
 
     /** As whom the request is to be treated: the caller herself when no header names anybody. */
-    Caller caller(Caller known, HttpHeaders headers, Action action) {
-        for (String header : headers.headerNames()) {
-            if (header.regionMatches(true, 0, PREFIX, 0, PREFIX.length())) {
-                return wanted(known, headers, action);
+    Caller caller(Caller known, ServerHttpRequest request, Action action) {
+        return isAsked(request) ? wanted(known, request.getHeaders(), action) : known;
+    }
+
+    /** Looks at Netty's own headers where there are any: Spring copies all names to list them. */
+    private static boolean isAsked(ServerHttpRequest request) {
+        if (request instanceof LocalRequest) {
+            return request.getHeaders().headerNames().stream().anyMatch(Impersonation::hasPrefix);
+        }
+        HttpServerRequest netty = ServerHttpRequestDecorator.getNativeRequest(request);
+        for (var headers = netty.requestHeaders().iteratorCharSequence(); headers.hasNext(); ) {
+            if (hasPrefix(headers.next().getKey())) {
+                return true;
             }
         }
-        return known;
+        return false;
+    }
+
+    private static boolean hasPrefix(CharSequence header) {
+        return AsciiString.regionMatchesAscii(header, true, 0, PREFIX, 0, PREFIX.length());
     }
 
     private Caller wanted(Caller known, HttpHeaders headers, Action action) {
@@ -69,7 +87,7 @@ final class Impersonation {
         for (String header : headers.headerNames()) {
             String lower = header.toLowerCase(Locale.ROOT);
             List<String> values = headers.getOrEmpty(header);
-            if (!header.regionMatches(true, 0, PREFIX, 0, PREFIX.length()) || values.isEmpty()) {
+            if (!hasPrefix(header) || values.isEmpty()) {
                 continue;
             }
             String what = lower.substring(PREFIX.length());

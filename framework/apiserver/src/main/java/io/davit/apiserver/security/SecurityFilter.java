@@ -196,9 +196,7 @@ public final class SecurityFilter implements WebFilter {
 
     private ApiRequest impersonate(ApiRequest request, Caller known) {
         Caller caller = impersonation.caller(
-                known,
-                request.exchange().getRequest().getHeaders(),
-                request.info().action());
+                known, request.exchange().getRequest(), request.info().action());
         if (!caller.equals(known)) {
             request.trail().as(caller);
         }

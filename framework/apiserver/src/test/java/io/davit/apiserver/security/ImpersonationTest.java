@@ -3,6 +3,7 @@ package io.davit.apiserver.security;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.davit.apiserver.local.LocalRequest;
 import io.davit.rbac.Action;
 import io.davit.rbac.Binding;
 import io.davit.rbac.RoleAuthorizer;
@@ -10,10 +11,12 @@ import io.davit.rbac.RoleRef;
 import io.davit.rbac.Rule;
 import io.davit.rbac.Subject;
 import io.davit.registry.request.Caller;
+import io.netty.channel.embedded.EmbeddedChannel;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpMethod;
 
 class ImpersonationTest {
 
@@ -93,6 +96,7 @@ class ImpersonationTest {
     private Caller as(Caller known, Map<String, String> sent) {
         HttpHeaders headers = new HttpHeaders();
         sent.forEach(headers::add);
-        return impersonation.caller(known, headers, LIST);
+        return impersonation.caller(
+                known, new LocalRequest(HttpMethod.GET, headers, new byte[0], new EmbeddedChannel().eventLoop()), LIST);
     }
 }
