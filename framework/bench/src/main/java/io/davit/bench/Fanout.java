@@ -24,6 +24,7 @@ import reactor.netty.resources.ConnectionProvider;
 final class Fanout {
 
     private static final int EVENTS_PER_SECOND = 20;
+    private static final byte NEWLINE = '\n';
 
     /** So many shake hands at a time: thousands at once would wait longer for each other than any of them has patience. */
     private static final int STEP = 50;
@@ -109,12 +110,12 @@ final class Fanout {
 
     private static void countLines(ByteBuf part, AtomicInteger lines, Arrivals arrivals) {
         long now = System.nanoTime();
-        part.forEachByte(letter -> {
-            if (letter == '\n') {
-                arrivals.arrived(lines.getAndIncrement(), now);
-            }
-            return true;
-        });
+        int end = part.writerIndex();
+        for (int at = part.indexOf(part.readerIndex(), end, NEWLINE);
+                at >= 0;
+                at = part.indexOf(at + 1, end, NEWLINE)) {
+            arrivals.arrived(lines.getAndIncrement(), now);
+        }
     }
 
     /** Sleeps until the moment of the next write; the pace of the load, not a wait for something to happen. */

@@ -226,23 +226,16 @@ final class Suite {
         figures.put(Figure.LIST_PAGES, pages.perSecond());
         putKnown(Figure.LIST_PAGES_CPU, pages.perCpuSecond());
         say("LIST of " + made.get() + " objects");
-        long best = Long.MAX_VALUE;
-        long bytes = 0;
-        for (int i = 0; i < FULL_LISTS; i++) {
-            long start = System.nanoTime();
-            Long read = target.read(collection).block(LONG_PATIENCE);
-            best = Math.min(best, System.nanoTime() - start);
-            bytes = read == null ? 0 : read;
-        }
-        figures.put(Figure.LIST_ALL, best / 1e6);
-        figures.put(Figure.LIST_SIZE, bytes / 1e6);
+        AtomicLong bytes = new AtomicLong();
+        figures.put(Figure.LIST_ALL, quickest(target.read(collection).doOnNext(bytes::set)));
+        figures.put(Figure.LIST_SIZE, bytes.get() / 1e6);
         listAs(TABLE, Figure.LIST_TABLE, Figure.LIST_TABLE_STALL);
         if (!samples.custom()) {
             listAs(PROTOBUF, Figure.LIST_PROTOBUF, Figure.LIST_PROTOBUF_STALL);
         }
     }
 
-    /** One list of everything in another encoding, while another client reads single objects. */
+    /** Lists of everything in another encoding, while another client reads single objects. */
     private void listAs(String mediaType, Figure time, Figure longestWait) {
         say("LIST as " + mediaType);
         AtomicLong longest = new AtomicLong();
@@ -254,14 +247,23 @@ final class Suite {
                 .then(Mono.delay(BYSTANDER_PACE))
                 .repeat()
                 .subscribe();
-        long start = System.nanoTime();
         try {
-            target.read(collection, mediaType).block(LONG_PATIENCE);
+            figures.put(time, quickest(target.read(collection, mediaType)));
         } finally {
             bystander.dispose();
         }
-        figures.put(time, (System.nanoTime() - start) / 1e6);
         figures.put(longestWait, longest.get() / 1e6);
+    }
+
+    /** Milliseconds of the quickest of a few tries. */
+    private static double quickest(Mono<Long> list) {
+        long best = Long.MAX_VALUE;
+        for (int i = 0; i < FULL_LISTS; i++) {
+            long start = System.nanoTime();
+            list.block(LONG_PATIENCE);
+            best = Math.min(best, System.nanoTime() - start);
+        }
+        return best / 1e6;
     }
 
     private void rules() {
