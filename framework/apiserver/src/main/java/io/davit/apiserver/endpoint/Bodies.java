@@ -9,7 +9,6 @@ import io.netty.util.Attribute;
 import io.netty.util.AttributeKey;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.concurrent.TimeoutException;
 import org.springframework.http.server.reactive.ServerHttpRequestDecorator;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
@@ -49,8 +48,7 @@ public final class Bodies {
                 .collect(() -> new Body((int) announced), Body::add)
                 .doOnTerminate(() -> awaited.set(false))
                 .map(Body::bytes)
-                .timeout(request.deadline().left(LONGEST), clock((Connection) netty))
-                .onErrorMap(TimeoutException.class, late -> Deadline.exceeded());
+                .timeout(request.deadline().left(LONGEST), Mono.error(Deadline::exceeded), clock((Connection) netty));
     }
 
     /** The event loop, which needs nobody else to know the time. */

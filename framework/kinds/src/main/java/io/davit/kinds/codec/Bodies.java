@@ -10,6 +10,7 @@ import io.davit.model.json.JsonDocument;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
@@ -48,7 +49,11 @@ final class Bodies {
     /** Refuses a body whose version or kind is no text, which the API finds out before anything else. */
     static void checkTexts(GroupVersionKind expected, byte[] body) {
         try (JsonParser json = Json.mapper().createParser(body)) {
-            checkTexts(expected, json, body);
+            json.nextToken();
+            for (String name = json.nextName(); name != null; name = json.nextName()) {
+                checkText(expected, name, json.nextToken(), body);
+                json.skipChildren();
+            }
         } catch (JacksonException e) {
             // no JSON to the end: that is somebody else's complaint
         }
@@ -56,25 +61,23 @@ final class Bodies {
 
     /** As {@link #checkTexts(GroupVersionKind, byte[])}, of what has been read from the body already. */
     static void checkTexts(GroupVersionKind expected, JsonNode root, byte[] body) {
-        try (JsonParser tree = Json.mapper().treeAsTokens(root)) {
-            checkTexts(expected, tree, body);
+        for (Map.Entry<String, JsonNode> field : root.properties()) {
+            checkText(expected, field.getKey(), field.getValue().asToken(), body);
         }
     }
 
-    private static void checkTexts(GroupVersionKind expected, JsonParser root, byte[] body) {
-        root.nextToken();
-        for (String name = root.nextName(); name != null; name = root.nextName()) {
-            JsonToken value = root.nextToken();
-            String field =
-                    TEXTS.stream().filter(name::equalsIgnoreCase).findFirst().orElse("");
-            if (!field.isEmpty() && value != JsonToken.VALUE_STRING && value != JsonToken.VALUE_NULL) {
+    private static void checkText(GroupVersionKind expected, String name, JsonToken value, byte[] body) {
+        if (value == JsonToken.VALUE_STRING || value == JsonToken.VALUE_NULL) {
+            return;
+        }
+        for (String field : TEXTS) {
+            if (field.equalsIgnoreCase(name)) {
                 throw unrecognized(
                         expected,
                         NO_KIND + "json: cannot unmarshal " + goType(value) + " into Go struct field ." + field
                                 + " of type string",
                         body);
             }
-            root.skipChildren();
         }
     }
 

@@ -197,6 +197,17 @@ final class CustomVersionCodec implements VersionCodec {
         return storedToWorking(Json.parseObject(stored));
     }
 
+    /** Reading leaves the metadata alone, so they are not compared. */
+    @Override
+    public boolean readsBackUnchanged(ObjectNode working) {
+        if (!definition.kind().apiVersion().equals(converter.stored())) {
+            return false;
+        }
+        ObjectNode content = Json.object().setAll(working);
+        content.remove("metadata");
+        return storedToWorking(content.deepCopy()).equals(content);
+    }
+
     @Override
     public ObjectNode storedToWorking(ObjectNode stored) {
         return converter

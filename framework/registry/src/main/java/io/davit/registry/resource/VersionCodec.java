@@ -66,6 +66,11 @@ public interface VersionCodec extends Reading {
         return workingToServed(working.deepCopy());
     }
 
+    /** Whether {@link #answer} is sure to show what is stored of this object. Cheaper than to compare the two; false when unknown. */
+    default boolean readsBackUnchanged(ObjectNode working) {
+        return false;
+    }
+
     ObjectNode storedToWorking(ObjectNode stored);
 
     ObjectNode workingToStored(ObjectNode working);

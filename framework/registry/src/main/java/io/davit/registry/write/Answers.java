@@ -19,9 +19,11 @@ final class Answers {
     static byte[] stored(ServedVersion served, ObjectNode working, byte[] stored, long revision) {
         ObjectView view = served.codec().view();
         if (!view.rendersStored()) {
-            ObjectNode answer = served.codec().answer(working, stored);
-            if (!Arrays.equals(Json.bytes(answer), stored)) {
-                return bytes(answer, Long.toString(revision));
+            if (!served.codec().readsBackUnchanged(working)) {
+                ObjectNode answer = served.codec().answer(working, stored);
+                if (!Arrays.equals(Json.bytes(answer), stored)) {
+                    return bytes(answer, Long.toString(revision));
+                }
             }
             markShownAsStored(served, Meta.of(working), revision);
         }

@@ -21,6 +21,11 @@ final class NeededQuotas {
         this.limited = List.copyOf(limited);
     }
 
+    /** Whether everything may be used without a quota. */
+    boolean isEmpty() {
+        return limited.isEmpty();
+    }
+
     /** @param quotas all of the namespace */
     void require(Attributes attributes, Meter meter, ObjectNode object, List<Quota> quotas) {
         if (limited.isEmpty() || usesNoMore(attributes, meter, object)) {

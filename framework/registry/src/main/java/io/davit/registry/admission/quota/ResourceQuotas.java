@@ -61,8 +61,12 @@ public final class ResourceQuotas implements AdmissionPlugin {
         if (!ChangesOfUse.includes(attributes)) {
             return;
         }
+        String under = quotas.stored().under(namespace);
+        if (needed.isEmpty() && quotas.stored().cache().size(under) == 0) {
+            return;
+        }
         Meter meter = Meter.of(attributes.target().groupResource());
-        List<Quota> present = quotas.stored().cache().list(quotas.stored().under(namespace)).objects().stream()
+        List<Quota> present = quotas.stored().cache().list(under).objects().stream()
                 .map(CachedObject::tree)
                 .map(Quota::of)
                 .toList();
