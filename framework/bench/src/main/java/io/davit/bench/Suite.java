@@ -199,7 +199,8 @@ final class Suite {
     }
 
     private void lists() {
-        int missing = Math.max(FILL_AT_LEAST, objects - made.get());
+        // a quick server has most of them by now, and a short fill would measure little but its beginning
+        int missing = Math.max(Math.max(FILL_AT_LEAST, objects / 2), objects - made.get());
         say("create, 64 clients, until there are " + (made.get() + missing) + " objects");
         long heapBefore = liveHeap.getAsLong();
         long filling = System.nanoTime();
@@ -208,6 +209,7 @@ final class Suite {
         putKnown(Figure.MEMORY_OBJECT, (double) (liveHeap.getAsLong() - heapBefore) / missing);
         int all = made.get();
         say("consistent GET, create and watch among " + all + " objects");
+        Load.run(target.usage(), CLIENTS, options.slice(), client -> getOneOf(all));
         Measured get = Load.run(target.usage(), CLIENTS, options.slice(), client -> getOneOf(all));
         figures.put(Figure.GET_FULL_RATE, get.perSecond());
         putKnown(Figure.GET_FULL_CPU, get.perCpuSecond());
