@@ -27,6 +27,9 @@ final class SchemaTypes {
     private static final long LONGEST_DATE = 12;
     private static final String QUANTITY = "io.k8s.apimachinery.pkg.api.resource.Quantity";
 
+    /** Most fields of most definitions have this type, so they share it. */
+    private static final Type PLAIN_STRING = Type.string(LONGEST_STRING);
+
     /** The definitions that are being read: one within itself is an object without fields. */
     private final Set<String> open = new HashSet<>();
 
@@ -147,7 +150,7 @@ final class SchemaTypes {
             }
         }
         return Type.builder(Type.Kind.OBJECT, StructTypeReference.create(name))
-                .fields(fields, members)
+                .fields(fields, members.equals(fields) ? fields : members)
                 .sizes(size, 0)
                 .nullable(schema.nullable())
                 .build();
@@ -204,15 +207,13 @@ final class SchemaTypes {
             case "duration" -> sized(schema, Type.Kind.DURATION, SimpleType.DURATION, 3, LONGEST_TIME);
             case "date" -> sized(schema, Type.Kind.DATE, SimpleType.TIMESTAMP, LONGEST_DATE, LONGEST_DATE);
             case "date-time" -> sized(schema, Type.Kind.TIMESTAMP, SimpleType.TIMESTAMP, 21, LONGEST_TIME);
-            default ->
-                sized(
-                        schema,
-                        Type.Kind.STRING,
-                        SimpleType.STRING,
-                        2,
-                        stringLength(
-                                schema,
-                                schema.enumeration().isEmpty() ? LONGEST_STRING : longest(schema.enumeration())));
+            default -> {
+                long length = stringLength(
+                        schema, schema.enumeration().isEmpty() ? LONGEST_STRING : longest(schema.enumeration()));
+                yield length == LONGEST_STRING && !schema.nullable()
+                        ? PLAIN_STRING
+                        : sized(schema, Type.Kind.STRING, SimpleType.STRING, 2, length);
+            }
         };
     }
 
