@@ -165,11 +165,7 @@ public final class AllObjects {
         public Map<ServerResource, List<ObjectMeta>> content(String namespace) {
             Map<ServerResource, List<ObjectMeta>> content = new HashMap<>();
             watches.forEach((resource, watch) -> {
-                List<ObjectMeta> objects = !resource.namespaced()
-                        ? List.of()
-                        : watch.known()
-                                .filter(object -> namespace.equals(object.getNamespace()))
-                                .toList();
+                List<ObjectMeta> objects = resource.namespaced() ? watch.knownIn(namespace) : List.of();
                 if (!objects.isEmpty()) {
                     content.put(resource, objects);
                 }

@@ -29,7 +29,7 @@ final class MetadataWatch implements AutoCloseable {
         this.present = present;
         this.gone = gone;
         this.objects = new Reflector<>(
-                api, resource.path(null), PartialObjectMetadata.class, MetadataWatch::reduced, this::report);
+                api, resource.path(null), PartialObjectMetadata.class, ReducedMetadata::of, this::report);
     }
 
     /** Done when all objects that are there have been reported. */
@@ -42,6 +42,13 @@ final class MetadataWatch implements AutoCloseable {
         return objects.all().stream().map(PartialObjectMetadata::getMetadata);
     }
 
+    List<ObjectMeta> knownIn(String namespace) {
+        return objects.all().stream()
+                .filter(object -> namespace.equals(ReducedMetadata.namespaceOf(object)))
+                .map(PartialObjectMetadata::getMetadata)
+                .toList();
+    }
+
     Optional<ObjectMeta> known(@Nullable String namespace, String name) {
         return Optional.ofNullable(objects.get(new Key(namespace, name))).map(PartialObjectMetadata::getMetadata);
     }
@@ -51,48 +58,18 @@ final class MetadataWatch implements AutoCloseable {
         objects.close();
     }
 
-    private static PartialObjectMetadata reduced(PartialObjectMetadata object) {
-        ObjectMeta full = object.getMetadata();
-        ObjectMeta reduced = new ObjectMeta();
-        // Empty maps would take more memory than all the rest.
-        reduced.setLabels(null);
-        reduced.setAnnotations(null);
-        reduced.setAdditionalProperties(null);
-        reduced.setManagedFields(null);
-        reduced.setName(full.getName());
-        reduced.setNamespace(shared(full.getNamespace()));
-        reduced.setUid(full.getUid());
-        reduced.setResourceVersion(full.getResourceVersion());
-        reduced.setOwnerReferences(small(full.getOwnerReferences()));
-        reduced.setFinalizers(small(full.getFinalizers()));
-        reduced.setDeletionTimestamp(full.getDeletionTimestamp());
-        PartialObjectMetadata small = new PartialObjectMetadata();
-        small.setMetadata(reduced);
-        return small;
-    }
-
-    /** Replaces an empty list by a shared one, to save memory. */
-    private static <T> List<T> small(@Nullable List<T> elements) {
-        return elements == null || elements.isEmpty() ? List.of() : elements;
-    }
-
-    /** One text for all objects of a namespace. */
-    private static @Nullable String shared(@Nullable String namespace) {
-        return namespace == null ? null : namespace.intern();
-    }
-
     private void report(Change<PartialObjectMetadata> change) {
-        PartialObjectMetadata before = change.before();
-        PartialObjectMetadata after = change.after();
-        if (before != null && (after == null || !uid(before).equals(uid(after)))) {
-            gone.accept(before.getMetadata());
+        ObjectMeta before = metadata(change.before());
+        ObjectMeta after = metadata(change.after());
+        if (before != null && (after == null || !before.getUid().equals(after.getUid()))) {
+            gone.accept(before);
         }
         if (after != null) {
-            present.accept(after.getMetadata());
+            present.accept(after);
         }
     }
 
-    private static String uid(PartialObjectMetadata object) {
-        return object.getMetadata().getUid();
+    private static @Nullable ObjectMeta metadata(@Nullable PartialObjectMetadata object) {
+        return object == null ? null : object.getMetadata();
     }
 }

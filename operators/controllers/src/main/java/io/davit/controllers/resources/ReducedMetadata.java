@@ -1,0 +1,103 @@
+package io.davit.controllers.resources;
+
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.PartialObjectMetadata;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** Reduces an object's metadata to its identity, owners and deletion state, in as little memory as possible. */
+final class ReducedMetadata {
+
+    private ReducedMetadata() {}
+
+    static PartialObjectMetadata of(PartialObjectMetadata object) {
+        ObjectMeta full = object.getMetadata();
+        String namespace =
+                full.getNamespace() == null ? null : full.getNamespace().intern();
+        ObjectMeta reduced = identity(namespace, full.getName(), full.getUid(), full.getResourceVersion());
+        reduced.setOwnerReferences(sharedIfEmpty(full.getOwnerReferences()));
+        reduced.setFinalizers(sharedIfEmpty(full.getFinalizers()));
+        reduced.setDeletionTimestamp(full.getDeletionTimestamp());
+        Packed packed = packed(reduced);
+        if (packed != null) {
+            return packed;
+        }
+        PartialObjectMetadata small = new PartialObjectMetadata();
+        small.setMetadata(reduced);
+        return small;
+    }
+
+    /** The namespace of a reduced object, without unpacking it. */
+    static @Nullable String namespaceOf(PartialObjectMetadata object) {
+        return object instanceof Packed packed
+                ? packed.namespace
+                : object.getMetadata().getNamespace();
+    }
+
+    /**
+     * Null for an object with more than an identity: the garbage collector keeps the {@link ObjectMeta} of most of these anyway. Also null if the UID or
+     * version is other text than Kubernetes writes, as an extension server's may be.
+     */
+    private static @Nullable Packed packed(ObjectMeta metadata) {
+        if (!metadata.getOwnerReferences().isEmpty()
+                || !metadata.getFinalizers().isEmpty()
+                || metadata.getDeletionTimestamp() != null) {
+            return null;
+        }
+        try {
+            UUID uid = UUID.fromString(String.valueOf(metadata.getUid()));
+            long revision = Long.parseLong(metadata.getResourceVersion());
+            boolean exact = uid.toString().equals(metadata.getUid())
+                    && Long.toString(revision).equals(metadata.getResourceVersion());
+            return exact ? new Packed(metadata.getNamespace(), metadata.getName(), uid, revision) : null;
+        } catch (IllegalArgumentException e) {
+            return null;
+        }
+    }
+
+    private static ObjectMeta identity(@Nullable String namespace, String name, String uid, String version) {
+        ObjectMeta metadata = new ObjectMeta();
+        // Empty maps and lists would take more memory than all the rest.
+        metadata.setLabels(null);
+        metadata.setAnnotations(null);
+        metadata.setAdditionalProperties(null);
+        metadata.setManagedFields(null);
+        metadata.setOwnerReferences(List.of());
+        metadata.setFinalizers(List.of());
+        metadata.setNamespace(namespace);
+        metadata.setName(name);
+        metadata.setUid(uid);
+        metadata.setResourceVersion(version);
+        return metadata;
+    }
+
+    private static <T> List<T> sharedIfEmpty(@Nullable List<T> elements) {
+        return elements == null || elements.isEmpty() ? List.of() : elements;
+    }
+
+    /** An identity with its UID and version as numbers: 56 bytes instead of 216. */
+    @SuppressWarnings("serial") // never serialized
+    private static final class Packed extends PartialObjectMetadata {
+
+        private final @Nullable String namespace;
+        private final String name;
+        private final long uidHigh;
+        private final long uidLow;
+        private final long revision;
+
+        Packed(@Nullable String namespace, String name, UUID uid, long revision) {
+            this.namespace = namespace;
+            this.name = name;
+            this.uidHigh = uid.getMostSignificantBits();
+            this.uidLow = uid.getLeastSignificantBits();
+            this.revision = revision;
+        }
+
+        /** A new copy with each call. */
+        @Override
+        public ObjectMeta getMetadata() {
+            return identity(namespace, name, new UUID(uidHigh, uidLow).toString(), Long.toString(revision));
+        }
+    }
+}
