@@ -136,6 +136,7 @@ public final class Bench {
             Figures measured = suite.run();
             for (Figure figure : Figure.values()) {
                 measured.get(figure).ifPresent(value -> davit.put(figure, value));
+                suite.beforeFill().get(figure).ifPresent(value -> beside.put(figure, value));
             }
             davit.put(Figure.MEMORY_LOADED, server.usage().memory() / 1e6);
             davit.put(

@@ -46,6 +46,7 @@ final class Suite {
     private final AtomicInteger editions = new AtomicInteger();
     private final AtomicInteger events = new AtomicInteger();
     private final Figures figures = new Figures();
+    private final Figures beforeFill = new Figures();
     private final RuledLoad ruled;
 
     /**
@@ -78,6 +79,7 @@ final class Suite {
         writes();
         watch(Figure.WATCH_EMPTY_CPU);
         changes();
+        growth();
         lists();
         rules();
         watches();
@@ -87,6 +89,11 @@ final class Suite {
     /** What has been measured so far. */
     Figures figures() {
         return figures;
+    }
+
+    /** What a GET and a create cost before the server was filled. Empty if it had half of its objects by then. */
+    Figures beforeFill() {
+        return beforeFill;
     }
 
     /** Objects in the list of everything. */
@@ -198,7 +205,10 @@ final class Suite {
         });
     }
 
-    private void lists() {
+    private void growth() {
+        if (objects > 2 * made.get()) {
+            putCosts(beforeFill, made.get(), getAmongAll(), createForASlice());
+        }
         // a quick server has most of them by now, and a short fill would measure little but its beginning
         int missing = Math.max(Math.max(FILL_AT_LEAST, objects / 2), objects - made.get());
         say("create, 64 clients, until there are " + (made.get() + missing) + " objects");
@@ -208,12 +218,11 @@ final class Suite {
         figures.put(Figure.FILL, missing * 1e9 / (System.nanoTime() - filling));
         putKnown(Figure.MEMORY_OBJECT, (double) (liveHeap.getAsLong() - heapBefore) / missing);
         int all = made.get();
-        say("consistent GET, create and watch among " + all + " objects");
-        Load.run(target.usage(), CLIENTS, options.slice(), client -> getOneOf(all));
-        Measured get = Load.run(target.usage(), CLIENTS, options.slice(), client -> getOneOf(all));
+        Measured get = getAmongAll();
         figures.put(Figure.GET_FULL_RATE, get.perSecond());
         putKnown(Figure.GET_FULL_CPU, get.perCpuSecond());
-        Measured create = Load.run(target.usage(), CLIENTS, options.slice(), client -> createNext());
+        Measured create = createForASlice();
+        putCosts(figures, all, get, create);
         figures.put(Figure.CREATE_FULL_16, create.perSecond());
         putKnown(Figure.CREATE_FULL_CPU, create.perCpuSecond());
         figures.put(
@@ -221,6 +230,26 @@ final class Suite {
                 Load.run(target.usage(), 1, options.slice(), client -> createNext())
                         .perSecond());
         watch(Figure.WATCH_FULL_CPU);
+    }
+
+    private Measured getAmongAll() {
+        int all = made.get();
+        say("consistent GET and create among " + all + " objects");
+        Load.run(target.usage(), CLIENTS, options.slice(), client -> getOneOf(all));
+        return Load.run(target.usage(), CLIENTS, options.slice(), client -> getOneOf(all));
+    }
+
+    private Measured createForASlice() {
+        return Load.run(target.usage(), CLIENTS, options.slice(), client -> createNext());
+    }
+
+    private static void putCosts(Figures into, int stored, Measured get, Measured create) {
+        into.put(Figure.GET_COST, 1e6 / get.perCpuSecond());
+        into.put(Figure.CREATE_COST, 1e6 / create.perCpuSecond());
+        into.put(Figure.COST_OBJECTS, stored);
+    }
+
+    private void lists() {
         say("LIST 500 per page");
         String[] next = new String[LISTERS];
         Arrays.fill(next, "");
