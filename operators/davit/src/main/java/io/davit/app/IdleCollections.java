@@ -52,6 +52,7 @@ final class IdleCollections {
 
     private static void follow(HotSpotDiagnosticMXBean jvm, ThreadMXBean threads) throws InterruptedException {
         HeapRoom room = new HeapRoom(jvm);
+        OldGarbage garbage = new OldGarbage();
         jvm.setVMOption(INTERVAL, Long.toString(AFTER_START.toMillis()));
         Thread.sleep(START);
         long checked = threads.getTotalThreadAllocatedBytes();
@@ -61,8 +62,15 @@ final class IdleCollections {
             long allocated = threads.getTotalThreadAllocatedBytes();
             if (allocated - lastCheck > BUSY) {
                 room.forWork();
+                garbage.worked();
             } else if (collecting && allocated - lastCheck < QUIET) {
                 room.tight();
+                long own = threads.getCurrentThreadAllocatedBytes();
+                garbage.remove();
+                // What that allocates is no work.
+                own = threads.getCurrentThreadAllocatedBytes() - own;
+                allocated += own;
+                checked += own;
             } else {
                 room.usual();
             }
