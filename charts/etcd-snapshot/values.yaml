@@ -16,7 +16,7 @@ watchNamespaces: []
 configuration: {}
 # Further variables, such as those with a valueFrom.
 env: []
-javaOptions: -XX:MaxRAMPercentage=70
+javaOptions: -XX:MaxRAMPercentage=50
 
 crds:
   # Where several releases share a cluster, one of them installs the definitions.
