@@ -92,6 +92,10 @@
     <kubernetes-models-with-enums.version>15.0.0</kubernetes-models-with-enums.version>
     <!-- Tests are over before the optimizing compiler pays, but for those that make many keys. -->
     <tests.jit>-XX:TieredStopAtLevel=1</tests.jit>
+    <!-- Tests that need other programs, root or minutes run with -Pe2e. -->
+    <excludedGroups>e2e</excludedGroups>
+    <!-- When the SBOMs and the executable jar are built: only the packages need them. -->
+    <distribution.phase>none</distribution.phase>
     <commonmark.version>0.29.0</commonmark.version>
     <archunit.version>1.4.2</archunit.version>
     <kube-api-test.version>7.6.1</kube-api-test.version>
@@ -238,6 +242,7 @@
           <version>2.9.1</version>
           <executions>
             <execution>
+              <phase>${distribution.phase}</phase>
               <goals>
                 <goal>makeBom</goal>
               </goals>
@@ -261,6 +266,20 @@
       <modules>
         <module>operators/distribution</module>
       </modules>
+      <properties>
+        <distribution.phase>package</distribution.phase>
+      </properties>
+    </profile>
+    <!-- Adds the packages and the tests tagged e2e. With -Dgroups=e2e only those tests run. -->
+    <profile>
+      <id>e2e</id>
+      <modules>
+        <module>operators/distribution</module>
+      </modules>
+      <properties>
+        <distribution.phase>package</distribution.phase>
+        <excludedGroups>none</excludedGroups>
+      </properties>
     </profile>
     <!-- With deploy: signed artifacts with sources and Javadoc, as a repository in target/repository. -->
     <profile>

@@ -2,7 +2,6 @@ package io.davit.admission.application;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.davit.admission.application.Installation.Replica;
 import io.davit.admission.cluster.ServedResource;
@@ -25,15 +24,16 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The chart, installed by the helm on the PATH. The service and the watchdog run with the settings and the accounts of their Deployments. */
+@Tag("e2e")
 class HelmTest {
 
     private static final String NAMESPACE = "guard";
@@ -49,9 +49,7 @@ class HelmTest {
 
     @Test
     void installsWithExactlyTheRightsThatAreUsedAndLeavesNothing() throws Exception {
-        Optional<Helm> found = Helm.find(home);
-        assumeTrue(found.isPresent(), "no helm on the PATH");
-        Helm helm = found.orElseThrow();
+        Helm helm = new Helm(home);
         Path log = home.resolve("audit.log");
         try (Cluster cluster = Cluster.audited(log)) {
             writeKubeconfig(cluster.config(NAMESPACE));

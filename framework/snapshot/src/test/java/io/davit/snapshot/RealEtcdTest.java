@@ -5,18 +5,18 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.davit.model.json.Json;
 import io.davit.storage.etcd.EtcdServer;
+import io.davit.storage.etcd.NeedsEtcd;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /** Snapshots of a real etcd, read here and by etcdctl. */
-@EnabledIf("io.davit.storage.etcd.EtcdServer#isInstalled")
+@NeedsEtcd
 class RealEtcdTest {
 
     private static final int MANY = 5000;

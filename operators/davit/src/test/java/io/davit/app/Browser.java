@@ -21,7 +21,6 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -61,13 +60,8 @@ final class Browser implements AutoCloseable {
     private final Process driver;
     private final String session;
 
-    /** Whether Chromium and its driver are on the PATH. */
-    static boolean isInstalled() {
-        return program("chromium").isPresent() && program("chromedriver").isPresent();
-    }
-
     Browser() throws IOException {
-        driver = new ProcessBuilder(program("chromedriver").orElseThrow(), "--port=0")
+        driver = new ProcessBuilder("chromedriver", "--port=0")
                 .redirectErrorStream(true)
                 .start();
         try {
@@ -90,7 +84,7 @@ final class Browser implements AutoCloseable {
                 "acceptInsecureCerts", true,
                 "timeouts", Map.of("script", 5 * PATIENCE_MILLIS),
                 "goog:loggingPrefs", Map.of("browser", "SEVERE"),
-                "goog:chromeOptions", Map.of("binary", program("chromium").orElseThrow(), "args", flags));
+                "goog:chromeOptions", Map.of("binary", chromium(), "args", flags));
         return Map.of("capabilities", Map.of("alwaysMatch", wanted));
     }
 
@@ -287,11 +281,12 @@ final class Browser implements AutoCloseable {
         }
     }
 
-    private static Optional<String> program(String name) {
+    private static String chromium() {
         return Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
-                .map(directory -> Path.of(directory, name))
+                .map(directory -> Path.of(directory, "chromium"))
                 .filter(Files::isExecutable)
                 .map(Path::toString)
-                .findFirst();
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException("chromium is not on the PATH"));
     }
 }

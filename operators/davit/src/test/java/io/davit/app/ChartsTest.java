@@ -2,11 +2,9 @@ package io.davit.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.davit.app.client.Access;
 import io.davit.app.client.Api;
-import io.davit.app.cluster.Programs;
 import io.davit.node.Nodes;
 import io.davit.scheduler.autoscaler.ScaleDownTimes;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
@@ -26,10 +24,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The charts that are written by hand, with the helm on the PATH. {@code -Ddavit.chart.update} rewrites the golden files. */
+@Tag("e2e")
 class ChartsTest {
 
     private static final String OPERATORS = "../../charts/operators";
@@ -44,7 +44,6 @@ class ChartsTest {
 
     @BeforeAll
     static void start() {
-        assumeTrue(Programs.find("helm").isPresent(), "helm is not on the PATH: nothing to test with");
         host = Launch.of(new Launch.Plan(
                 null,
                 true,

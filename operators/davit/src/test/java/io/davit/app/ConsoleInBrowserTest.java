@@ -30,13 +30,13 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /** Everyday tasks in the console of a real {@code davit up}, in Chromium. Pictures of them are left in {@code target/screenshots}. */
-@EnabledIf(value = "io.davit.app.Browser#isInstalled", disabledReason = "chromium or chromedriver is not on the PATH")
+@Tag("e2e")
 @SuppressWarnings("NullAway.Init")
 class ConsoleInBrowserTest {
 

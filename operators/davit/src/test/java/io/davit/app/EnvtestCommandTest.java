@@ -3,9 +3,7 @@ package io.davit.app;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.davit.app.cluster.Programs;
 import io.davit.app.envtest.WarmServer;
 import io.fabric8.kubeapitest.KubeAPIServer;
 import io.fabric8.kubeapitest.KubeAPIServerConfigBuilder;
@@ -22,6 +20,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,6 +41,7 @@ class EnvtestCommandTest {
     }
 
     @Test
+    @Tag("e2e")
     void oneDaemonServesADirectoryUntilItIsDismissed() throws Exception {
         ProcessHandle daemon = layOutWithDaemon();
         try {
@@ -76,6 +76,7 @@ class EnvtestCommandTest {
     }
 
     @Test
+    @Tag("e2e")
     void fabric8StartsThemUnchangedAlsoAfterAWarmServerWasKilled() throws IOException {
         Path directory = temp.resolve("it's here");
         assertThat(layOut(directory)).isEqualTo(ExitCode.OK);
@@ -88,6 +89,7 @@ class EnvtestCommandTest {
     }
 
     @Test
+    @Tag("e2e")
     void aWarmServerGivesEachTestAnEmptyApiServerAndNamesMistakes() throws Exception {
         assertThat(layOut(temp)).isEqualTo(ExitCode.OK);
         try (WarmServer server = EnvtestCommand.warmServer(temp)) {
@@ -111,7 +113,6 @@ class EnvtestCommandTest {
     }
 
     private static void useWithFabric8(Path directory) {
-        assumeTrue(Programs.find("kubectl").isPresent(), "kubectl is not on the PATH");
         KubeAPIServer server = new KubeAPIServer(KubeAPIServerConfigBuilder.anAPIServerConfig()
                 .withTestDir(directory.toString())
                 .withOfflineMode(true)

@@ -1,15 +1,16 @@
 package io.davit.distribution;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Each package runs as its user would run it. */
+@Tag("e2e")
 class DistributionIT {
 
     private static final Path DIST = Path.of("target/dist").toAbsolutePath();
@@ -54,8 +55,7 @@ class DistributionIT {
 
     @Test
     void theImagesRunOnContainerd() throws Exception {
-        assumeTrue(System.getProperty("user.name").equals("root"), "containerd needs root");
-        assumeTrue(Files.isExecutable(Path.of("/usr/bin/containerd")), "containerd is not installed");
+        assertThat(System.getProperty("user.name")).as("containerd needs root").isEqualTo("root");
         Files.writeString(temp.resolve("config.toml"), """
                 version = 2
                 root = "%1$s/root"

@@ -21,6 +21,7 @@ import io.davit.repository.DirectoryPlace;
 import io.davit.repository.Repository;
 import io.davit.repository.RunId;
 import io.davit.storage.etcd.EtcdServer;
+import io.davit.storage.etcd.NeedsEtcd;
 import io.davit.test.OperatorTest;
 import io.davit.test.TestCluster;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
@@ -37,7 +38,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.annotation.Configuration;
@@ -101,9 +101,7 @@ class RestoredClaimTest {
     }
 
     @Test
-    @EnabledIf(
-            value = "io.davit.storage.etcd.EtcdServer#isInstalled",
-            disabledReason = "needs /usr/bin/etcd and /usr/bin/etcdctl")
+    @NeedsEtcd
     void nobodyMergesTheChangesThatARestoreReads(TestCluster cluster, KubernetesClient client) throws Exception {
         OperatorClock clock = new OperatorClock(Clock.systemUTC());
         ApiClient api = new ApiClient(client, new KubernetesJson(), Duration.ofSeconds(30));

@@ -1,6 +1,5 @@
 package io.davit.repository;
 
-import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -8,9 +7,7 @@ import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /** A real S3 server on this machine, Versity's, if it is there: {@code go install github.com/versity/versitygw/cmd/versitygw@latest}. */
 public final class S3Gateway implements AutoCloseable {
@@ -23,21 +20,6 @@ public final class S3Gateway implements AutoCloseable {
         this.bucket = bucket;
     }
 
-    /** For conditions of tests. */
-    public static boolean isInstalled() {
-        return program().isPresent();
-    }
-
-    private static Optional<Path> program() {
-        return Stream.concat(
-                        Stream.of(System.getenv("PATH").split(File.pathSeparator))
-                                .map(Path::of),
-                        Stream.of(Path.of(System.getProperty("user.home"), "go", "bin")))
-                .map(folder -> folder.resolve("versitygw"))
-                .filter(Files::isExecutable)
-                .findFirst();
-    }
-
     /** @param directory for everything that it keeps */
     public static S3Gateway start(Path directory) throws IOException, InterruptedException {
         int port;
@@ -46,7 +28,7 @@ public final class S3Gateway implements AutoCloseable {
         }
         Files.createDirectories(directory.resolve("buckets/backups"));
         ProcessBuilder command = new ProcessBuilder(
-                program().orElseThrow().toString(),
+                "versitygw",
                 "--port",
                 "127.0.0.1:" + port,
                 "--quiet",

@@ -5,10 +5,10 @@ import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
-@EnabledIf(value = "io.davit.repository.S3Gateway#isInstalled", disabledReason = "needs versitygw")
+@Tag("e2e")
 class S3PlaceTest extends PlaceContract {
 
     private static final AtomicInteger PLACES = new AtomicInteger();

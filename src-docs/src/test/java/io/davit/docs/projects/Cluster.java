@@ -10,8 +10,6 @@ import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -36,15 +34,8 @@ final class Cluster implements AutoCloseable {
                 .build();
     }
 
-    /** Applies a file as a user does; without kubectl on the PATH, as a program does. */
     void apply(Path manifest) throws IOException, InterruptedException {
-        if (terminal.has("kubectl")) {
-            terminal.run("kubectl apply -f " + manifest);
-        } else {
-            try (InputStream in = Files.newInputStream(terminal.directory().resolve(manifest))) {
-                client.load(in).serverSideApply();
-            }
-        }
+        terminal.run("kubectl apply -f " + manifest);
     }
 
     /** Applies a file with the definition of web pages, and waits until there can be some. */

@@ -1,7 +1,6 @@
 package io.davit.docs.projects;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,12 +13,14 @@ import java.util.jar.JarFile;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The tests go on where the one before ended: with the project that the guide's reader has written. */
 @TestMethodOrder(OrderAnnotation.class)
+@Tag("e2e")
 class ProjectsIT {
 
     private static final Path CHECKOUT = Path.of("..").toAbsolutePath().normalize();
@@ -83,7 +84,7 @@ class ProjectsIT {
                 for (String command : commands.subList(run + 1, commands.size())) {
                     follow(command, second);
                 }
-                cluster.awaitPage(second.has("kubectl") ? "<h1>Moin</h1><hr>" : "<h1>Ahoy</h1><hr>");
+                cluster.awaitPage("<h1>Moin</h1><hr>");
                 edit(OPERATOR, RULED, PLAIN);
             }
         }
@@ -93,9 +94,7 @@ class ProjectsIT {
         if (command.equals("./mvnw compile")) {
             edit(OPERATOR, PLAIN, RULED);
         }
-        if (!command.startsWith("kubectl") || terminal.has("kubectl")) {
-            terminal.run(command);
-        }
+        terminal.run(command);
     }
 
     @Test
@@ -115,7 +114,6 @@ class ProjectsIT {
     @Test
     @Order(3)
     void theGuideLeadsToAnInstalledChart() throws Exception {
-        assumeTrue(terminal.has("helm") && terminal.has("kubectl"), "helm or kubectl is not on the PATH");
         List<String> commands = Guide.commands(CHECKOUT.resolve("src-docs/guide/first-chart.md"));
         int up = commands.indexOf("./davit up");
         int run = commands.indexOf(RUN);

@@ -1,6 +1,5 @@
 package io.davit.docs.projects;
 
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -8,7 +7,6 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /** Runs commands one after the other; directory and variables stay, as in a terminal. */
 final class Terminal {
@@ -34,12 +32,6 @@ final class Terminal {
 
     String variable(String name) {
         return Objects.requireNonNull(variables.get(name));
-    }
-
-    /** Whether the command is on the PATH. */
-    boolean has(String command) {
-        return Stream.of(variable("PATH").split(File.pathSeparator))
-                .anyMatch(each -> Files.isExecutable(Path.of(each, command)));
     }
 
     /** Runs it to its end, which must be a good one. */

@@ -1,9 +1,7 @@
 package io.davit.docs.site;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -72,11 +71,8 @@ class SiteTest {
     }
 
     @Test
+    @Tag("e2e")
     void searchesInABrowserWithoutAServer(@TempDir Path temp) throws Exception {
-        assumeTrue(
-                Stream.of(System.getenv("PATH").split(File.pathSeparator))
-                        .anyMatch(each -> Files.isExecutable(Path.of(each, "chromium"))),
-                "chromium is not on the PATH");
         List<String> command = new ArrayList<>(List.of(
                 "chromium",
                 "--headless",

@@ -2,31 +2,19 @@ package io.davit.generator.chart;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * The helm on the PATH.
  *
  * @param home where it finds a {@code kubeconfig}, and keeps its own files
  */
-public record Helm(Path program, Path home) {
-
-    public static Optional<Helm> find(Path home) {
-        return Stream.of(System.getenv("PATH").split(File.pathSeparator))
-                .map(folder -> Path.of(folder, "helm"))
-                .filter(Files::isExecutable)
-                .findFirst()
-                .map(program -> new Helm(program, home));
-    }
+public record Helm(Path home) {
 
     /** Runs it successfully, and gives what it prints. */
     public String run(String... arguments) throws IOException, InterruptedException {
@@ -39,7 +27,7 @@ public record Helm(Path program, Path home) {
     }
 
     private String run(boolean succeeds, String... arguments) throws IOException, InterruptedException {
-        List<String> command = new ArrayList<>(List.of(program.toString()));
+        List<String> command = new ArrayList<>(List.of("helm"));
         command.addAll(List.of(arguments));
         ProcessBuilder process = new ProcessBuilder(command).redirectErrorStream(true);
         process.environment().put("KUBECONFIG", home.resolve("kubeconfig").toString());

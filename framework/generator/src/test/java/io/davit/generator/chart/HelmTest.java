@@ -1,7 +1,6 @@
 package io.davit.generator.chart;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.davit.generator.Samples;
 import io.davit.generator.TestServer;
@@ -19,16 +18,17 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The charts as the real helm takes them, where it is on the PATH. */
+/** The charts as the real helm renders them. */
+@Tag("e2e")
 class HelmTest {
 
     @TempDir
@@ -37,10 +37,8 @@ class HelmTest {
     private Helm helm;
 
     @BeforeEach
-    void isThere() {
-        Optional<Helm> found = Helm.find(folder);
-        assumeTrue(found.isPresent(), "no helm on the PATH");
-        helm = found.get();
+    void createHelm() {
+        helm = new Helm(folder);
     }
 
     private String chart(Samples sample) throws IOException {

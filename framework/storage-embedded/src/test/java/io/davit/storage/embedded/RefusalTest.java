@@ -26,6 +26,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -76,6 +77,7 @@ class RefusalTest {
     }
 
     @Test
+    @Tag("e2e")
     void refusesADirectoryThatCannotBeWrittenTo() throws IOException {
         try (TinyDisk disk = TinyDisk.mount(scratch.resolve("disk"), 1)) {
             disk.remount("ro");
@@ -257,6 +259,7 @@ class RefusalTest {
     // A full disk
 
     @Test
+    @Tag("e2e")
     void refusesWritesWhileTheDiskIsFullAndTakesThemAgainAfterwards() throws IOException {
         try (TinyDisk disk = TinyDisk.mount(scratch.resolve("disk"), 64);
                 EmbeddedStore store = EmbeddedStore.open(disk.path().resolve("data"))) {
@@ -276,6 +279,7 @@ class RefusalTest {
     }
 
     @Test
+    @Tag("e2e")
     void takesDeletionsOnAFullDiskAndGivesTheirSpaceBack() throws IOException {
         try (TinyDisk disk = TinyDisk.mount(scratch.resolve("disk"), 100);
                 EmbeddedStore store = EmbeddedStore.open(disk.path().resolve("data"))) {
@@ -301,6 +305,7 @@ class RefusalTest {
     }
 
     @Test
+    @Tag("e2e")
     void losesNothingAcknowledgedWhenTheDiskIsFullToTheLastByte() throws IOException {
         Rocks[] database = new Rocks[1];
         EmbeddedStore.Seams withoutReserve = new EmbeddedStore.Seams() {

@@ -1,12 +1,12 @@
 package io.davit.storage.embedded;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** A small disk of its own, in memory. Mounting one needs root; without, the test is skipped and says so. */
+/** A small disk of its own, in memory. Mounting one needs root. */
 final class TinyDisk implements AutoCloseable {
 
     private final Path path;
@@ -17,9 +17,9 @@ final class TinyDisk implements AutoCloseable {
 
     static TinyDisk mount(Path path, int mebibytes) throws IOException {
         Files.createDirectories(path);
-        assumeTrue(
-                run("mount", "-t", "tmpfs", "-o", "size=" + mebibytes + "m", "tmpfs", path.toString()),
-                "a small disk can only be mounted by root");
+        assertThat(run("mount", "-t", "tmpfs", "-o", "size=" + mebibytes + "m", "tmpfs", path.toString()))
+                .as("mounting a tmpfs, which needs root")
+                .isTrue();
         return new TinyDisk(path);
     }
 
@@ -28,7 +28,9 @@ final class TinyDisk implements AutoCloseable {
     }
 
     void remount(String options) throws IOException {
-        assumeTrue(run("mount", "-o", "remount," + options, path.toString()), "remounting failed");
+        assertThat(run("mount", "-o", "remount," + options, path.toString()))
+                .as("remounting")
+                .isTrue();
     }
 
     @Override

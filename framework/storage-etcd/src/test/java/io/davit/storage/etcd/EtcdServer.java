@@ -25,11 +25,6 @@ public final class EtcdServer implements AutoCloseable {
         this.access = List.of(access);
     }
 
-    /** For conditions of tests. */
-    public static boolean isInstalled() {
-        return LocalEtcd.isInstalled() && Files.isExecutable(CLIENT);
-    }
-
     /** @param directory for its log, and for its data in {@code data}, which may be there */
     public static EtcdServer start(Path directory, String... flags) throws IOException, InterruptedException {
         return new EtcdServer(directory, LocalEtcd.start(directory.resolve("data"), flags)).ready();

@@ -16,7 +16,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -49,20 +48,16 @@ public final class LocalEtcd implements AutoCloseable {
         this.pid = running.pid;
     }
 
-    /** Whether there is one to start. */
-    public static boolean isInstalled() {
-        return program().isPresent();
-    }
-
-    private static Optional<Path> program() {
+    private static Path program() {
         String chosen = System.getProperty("davit.etcd");
         if (chosen != null) {
-            return Optional.of(Path.of(chosen));
+            return Path.of(chosen);
         }
         return Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
                 .map(directory -> Path.of(directory, "etcd"))
                 .filter(Files::isExecutable)
-                .findFirst();
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException("etcd is not on the PATH"));
     }
 
     /**
@@ -134,7 +129,7 @@ public final class LocalEtcd implements AutoCloseable {
                 .orElseThrow()
                 .substring(name.length() + 1);
         List<String> command = new ArrayList<>(List.of(
-                program().orElseThrow().toString(),
+                program().toString(),
                 "--name=" + name,
                 "--data-dir=" + directory,
                 "--listen-client-urls=" + client,

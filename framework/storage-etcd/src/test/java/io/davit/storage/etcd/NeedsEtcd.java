@@ -4,12 +4,10 @@ import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
-import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.api.Tag;
 
-/** For tests that start a {@link LocalEtcd}: without etcd on the PATH they are skipped, and say why. */
+/** Puts a test that starts a {@link LocalEtcd} into the e2e tier. */
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)
-@EnabledIf(
-        value = "io.davit.storage.etcd.LocalEtcd#isInstalled",
-        disabledReason = "there is no etcd on the PATH: install etcd-server")
+@Tag("e2e")
 public @interface NeedsEtcd {}

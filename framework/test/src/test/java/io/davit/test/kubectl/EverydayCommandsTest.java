@@ -1,7 +1,6 @@
 package io.davit.test.kubectl;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.davit.test.DavitExtension;
 import java.io.IOException;
@@ -14,12 +13,14 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Each of kubectl's commands that needs no controller and no node, judged by what it prints. */
+@Tag("e2e")
 class EverydayCommandsTest {
 
     @RegisterExtension
@@ -34,7 +35,6 @@ class EverydayCommandsTest {
 
     @BeforeAll
     static void start() throws IOException {
-        assumeTrue(KubectlSession.isInstalled(), "kubectl is not on the PATH: nothing to test with");
         root = KubectlSession.of(davit.running(), folder);
     }
 

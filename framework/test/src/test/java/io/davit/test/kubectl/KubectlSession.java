@@ -2,7 +2,6 @@ package io.davit.test.kubectl;
 
 import io.davit.test.RunningDavit;
 import io.fabric8.kubernetes.client.Config;
-import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -11,7 +10,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /** Runs the kubectl on the PATH as the administrator, with a kubeconfig and a cache in a folder of its own. */
 public final class KubectlSession {
@@ -22,11 +20,6 @@ public final class KubectlSession {
     private KubectlSession(Path folder, String namespace) {
         this.folder = folder;
         this.namespace = namespace;
-    }
-
-    public static boolean isInstalled() {
-        return Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
-                .anyMatch(each -> Files.isExecutable(Path.of(each, "kubectl")));
     }
 
     public static KubectlSession of(RunningDavit davit, Path folder) throws IOException {

@@ -1,7 +1,6 @@
 package io.davit.test.kubectl;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.davit.test.DavitExtension;
 import java.io.IOException;
@@ -10,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,6 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Everyday manifests through everyday commands, with the kubectl on the PATH. */
+@Tag("e2e")
 class SeedManifestsTest {
 
     @RegisterExtension
@@ -29,7 +30,6 @@ class SeedManifestsTest {
 
     @BeforeAll
     static void start() throws IOException {
-        assumeTrue(KubectlSession.isInstalled(), "kubectl is not on the PATH: nothing to test with");
         kubectl = KubectlSession.of(davit.running(), folder);
     }
 

@@ -16,15 +16,12 @@ import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.springframework.boot.WebApplicationType;
@@ -76,7 +73,7 @@ class ApplicationTest {
     }
 
     @Test
-    void checksCompletesAndConverts() throws Exception {
+    void checksCompletesAndConverts() {
         KubernetesClient client = SERVER.client();
         try (ConfigurableApplicationContext application = run(Boats.class, BoatVersions.class)) {
             client.resource(boat("ada", 9)).create();
@@ -99,22 +96,22 @@ class ApplicationTest {
                             .timer()
                             .count())
                     .isEqualTo(1);
-            kubectlShowsTheWords();
         }
         assertThat(client.resource(boat("eve", 101)).create()).isNotNull();
     }
 
-    private static void kubectlShowsTheWords() throws IOException, InterruptedException {
-        Optional<Path> kubectl = Stream.of(System.getenv("PATH").split(File.pathSeparator))
-                .map(folder -> Path.of(folder, "kubectl"))
-                .filter(Files::isExecutable)
-                .findFirst();
-        if (kubectl.isEmpty()) {
-            return;
+    @Test
+    @Tag("e2e")
+    void kubectlShowsTheDenial() throws IOException, InterruptedException {
+        try (ConfigurableApplicationContext _ = run(Boats.class, BoatVersions.class)) {
+            assertKubectlIsDenied();
         }
+    }
+
+    private static void assertKubectlIsDenied() throws IOException, InterruptedException {
         Config config = SERVER.config();
         Process process = new ProcessBuilder(
-                        kubectl.get().toString(),
+                        "kubectl",
                         "--kubeconfig=/dev/null",
                         "--server=" + config.getMasterUrl(),
                         "--token=" + config.getOauthToken(),

@@ -19,12 +19,14 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code davit up --runtime containerd} as its user sees it. The pods of all tests start together, and the last tests restart and remove the node. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("e2e")
 class ContainersTest {
 
     private static final String WAIT = " --timeout=180s";
@@ -42,7 +44,7 @@ class ContainersTest {
 
     @BeforeAll
     static void start() throws Exception {
-        TestMachine.assumeContainers();
+        TestMachine.requireContainers();
         machine = new TestMachine(folder, "one");
         machine.plugIn();
         if (IPTABLES) {

@@ -23,7 +23,7 @@ class NodeBenchTest {
 
     @Test
     void measuresPodStarts(@TempDir Path folder) throws Exception {
-        TestMachine.assumeContainers();
+        TestMachine.requireContainers();
         try (TestMachine machine = new TestMachine(folder, "one")) {
             JoinedNode.start(machine);
             System.out.println(machine.run(TestMachine.java(
@@ -36,7 +36,7 @@ class NodeBenchTest {
 
     @Test
     void measuresAnIdleAgent(@TempDir Path folder) throws Exception {
-        TestMachine.assumeContainers();
+        TestMachine.requireContainers();
         try (TestMachine machine = new TestMachine(folder, "one")) {
             Daemon agent = JoinedNode.start(machine);
             machine.kubectl("create deployment idle --image=busybox:1 --replicas=" + PODS);

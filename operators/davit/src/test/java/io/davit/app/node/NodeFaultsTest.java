@@ -32,7 +32,7 @@ class NodeFaultsTest {
 
     @BeforeAll
     static void needsContainers() throws Exception {
-        TestMachine.assumeContainers();
+        TestMachine.requireContainers();
     }
 
     @Test

@@ -2,7 +2,6 @@ package io.davit.app.node;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.davit.app.Davit;
 import io.davit.containers.linux.Host;
@@ -119,21 +118,24 @@ final class TestMachine implements AutoCloseable {
                 run("ctr", "-a", file("containerd.sock").toString(), "version").ok());
     }
 
-    /** Skips the test, with the reason, where containers cannot run. */
-    static void assumeContainers() throws IOException, InterruptedException {
-        assumeTrue(Host.isLinux() && Host.isRoot(), "real containers need root on Linux");
+    /** Fails, with the reason, where containers cannot run. */
+    static void requireContainers() throws IOException, InterruptedException {
+        assertThat(Host.isLinux() && Host.isRoot())
+                .as("running as root on Linux")
+                .isTrue();
         for (String program : List.of(
                 "containerd", "ctr", "runc", "nft", "iptables", "ip", "kubectl", "curl", "unshare", "nsenter")) {
-            assumeTrue(Programs.find(program).isPresent(), "real containers need " + program);
+            assertThat(Programs.find(program)).as(program + " on the PATH").isPresent();
         }
-        assumeTrue(Files.exists(Path.of("/usr/lib/cni/ptp")), "real containers need the CNI plugins in /usr/lib/cni");
-        assumeTrue(Files.exists(Path.of("/bin/busybox")), "the test images are made of a static /bin/busybox");
-        assumeTrue(
-                new ProcessBuilder("unshare", "--net", "--mount", "--pid", "--fork", "true")
-                                .start()
-                                .waitFor()
-                        == 0,
-                "namespaces cannot be created here");
+        assertThat(Path.of("/usr/lib/cni/ptp")).as("the CNI plugins").exists();
+        assertThat(Path.of("/bin/busybox"))
+                .as("a static busybox for the test images")
+                .exists();
+        assertThat(new ProcessBuilder("unshare", "--net", "--mount", "--pid", "--fork", "true")
+                        .start()
+                        .waitFor())
+                .as("the exit code of creating namespaces")
+                .isZero();
     }
 
     /** Its node then uses iptables, and nft is {@code ./nft}. */

@@ -14,6 +14,7 @@ import io.davit.etcd.member.ListedMember;
 import io.davit.etcd.member.Member;
 import io.davit.storage.etcd.EtcdServer;
 import io.davit.storage.etcd.LocalEtcd;
+import io.davit.storage.etcd.NeedsEtcd;
 import io.davit.test.OperatorTest;
 import io.davit.test.TestCluster;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -27,16 +28,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
 
 /** Members in pods come back. Their etcd is real; their volumes are those of simulated pods. */
 @OperatorTest
-@EnabledIf(
-        value = "io.davit.storage.etcd.EtcdServer#isInstalled",
-        disabledReason = "needs /usr/bin/etcd and /usr/bin/etcdctl")
+@NeedsEtcd
 class EtcdRestoreTest {
 
     private static final List<String> FILES = List.of(

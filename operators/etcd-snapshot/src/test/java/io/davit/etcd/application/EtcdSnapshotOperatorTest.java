@@ -19,6 +19,7 @@ import io.davit.repository.Run;
 import io.davit.repository.RunId;
 import io.davit.repository.Verification;
 import io.davit.storage.etcd.EtcdServer;
+import io.davit.storage.etcd.NeedsEtcd;
 import io.davit.test.OperatorTest;
 import io.davit.test.TestCluster;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
@@ -39,16 +40,13 @@ import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
 
 /** From an object to a proven copy. */
 @OperatorTest
-@EnabledIf(
-        value = "io.davit.storage.etcd.EtcdServer#isInstalled",
-        disabledReason = "needs /usr/bin/etcd and /usr/bin/etcdctl")
+@NeedsEtcd
 class EtcdSnapshotOperatorTest {
 
     @TempDir

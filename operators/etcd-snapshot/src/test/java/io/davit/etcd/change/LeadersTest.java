@@ -14,6 +14,7 @@ import io.davit.repository.Run;
 import io.davit.repository.RunId;
 import io.davit.repository.Verification;
 import io.davit.storage.etcd.EtcdServer;
+import io.davit.storage.etcd.NeedsEtcd;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -21,13 +22,10 @@ import java.util.Queue;
 import java.util.Random;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Leaders come, write at once and are killed at any moment. {@code -Ddavit.etcd.leaders=200} has more of them, {@code -Ddavit.etcd.seed} others. */
-@EnabledIf(
-        value = "io.davit.storage.etcd.EtcdServer#isInstalled",
-        disabledReason = "needs /usr/bin/etcd and /usr/bin/etcdctl")
+@NeedsEtcd
 class LeadersTest {
 
     private static final String SERIES = "shop/etcd/main";

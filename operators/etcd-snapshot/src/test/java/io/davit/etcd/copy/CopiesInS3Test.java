@@ -3,19 +3,16 @@ package io.davit.etcd.copy;
 import io.davit.repository.Place;
 import io.davit.repository.S3Gateway;
 import io.davit.repository.S3Place;
-import io.davit.storage.etcd.EtcdServer;
+import io.davit.storage.etcd.NeedsEtcd;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The same stories with copies in S3. */
-@EnabledIf(
-        value = "io.davit.etcd.copy.CopiesInS3Test#isInstalled",
-        disabledReason = "needs etcd, etcdctl and versitygw")
+@NeedsEtcd
 class CopiesInS3Test extends SnapshotCopiesTest {
 
     private static final AtomicInteger PLACES = new AtomicInteger();
@@ -24,10 +21,6 @@ class CopiesInS3Test extends SnapshotCopiesTest {
     private static Path directory;
 
     private static S3Gateway server;
-
-    static boolean isInstalled() {
-        return EtcdServer.isInstalled() && S3Gateway.isInstalled();
-    }
 
     @BeforeAll
     static void startServer() throws IOException, InterruptedException {

@@ -17,6 +17,7 @@ import io.davit.repository.Run;
 import io.davit.repository.RunId;
 import io.davit.repository.Verification;
 import io.davit.storage.etcd.EtcdServer;
+import io.davit.storage.etcd.NeedsEtcd;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -28,13 +29,10 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Stories of lost data, each with a real etcd. */
-@EnabledIf(
-        value = "io.davit.storage.etcd.EtcdServer#isInstalled",
-        disabledReason = "needs /usr/bin/etcd and /usr/bin/etcdctl")
+@NeedsEtcd
 class SnapshotCopiesTest {
 
     private static final String SERIES = "shop/etcd";

@@ -9,17 +9,15 @@ import io.davit.etcd.member.Member;
 import io.davit.etcd.member.SnapshotDownload;
 import io.davit.snapshot.EtcdDatabase;
 import io.davit.storage.etcd.EtcdServer;
+import io.davit.storage.etcd.NeedsEtcd;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What is written here, a real etcd starts from. */
-@EnabledIf(
-        value = "io.davit.storage.etcd.EtcdServer#isInstalled",
-        disabledReason = "needs /usr/bin/etcd and /usr/bin/etcdctl")
+@NeedsEtcd
 class RestoredMemberTest {
 
     private static final InitialCluster ALONE = InitialCluster.of("m1=http://127.0.0.1:2380", "restored");

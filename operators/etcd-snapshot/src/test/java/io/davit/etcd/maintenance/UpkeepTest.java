@@ -5,16 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.davit.etcd.member.Member;
 import io.davit.storage.etcd.EtcdServer;
+import io.davit.storage.etcd.NeedsEtcd;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
-@EnabledIf(
-        value = "io.davit.storage.etcd.EtcdServer#isInstalled",
-        disabledReason = "needs /usr/bin/etcd and /usr/bin/etcdctl")
+@NeedsEtcd
 class UpkeepTest {
 
     private static final String LARGE = "x".repeat(100_000);

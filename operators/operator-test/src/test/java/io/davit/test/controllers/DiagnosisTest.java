@@ -2,7 +2,6 @@ package io.davit.test.controllers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.davit.balancer.LoopbackRange;
 import io.davit.balancer.ServiceBalancer;
@@ -50,6 +49,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -59,6 +59,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What people type when a pod misbehaves, and programs that do the same. */
+@Tag("e2e")
 class DiagnosisTest {
 
     private static final String PODS = """
@@ -192,7 +193,6 @@ class DiagnosisTest {
 
     @BeforeAll
     static void start() throws IOException {
-        assumeTrue(KubectlSession.isInstalled(), "kubectl is not on the PATH: nothing to test with");
         kubectl = KubectlSession.of(davit.running(), folder);
         List<Controller> all = new ArrayList<>(ControlPlane.controllers());
         all.addAll(ControlPlane.workloads());

@@ -1,13 +1,11 @@
 package io.davit.test.controllers;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.davit.operator.runtime.schedule.OperatorClock;
 import io.davit.test.DavitExtension;
 import io.davit.test.TestNodes;
 import io.davit.test.kubectl.KubectlSession;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,14 +14,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The helm on the PATH installs a chart and waits until it works. */
+@Tag("e2e")
 class HelmInstallTest {
 
     @RegisterExtension
@@ -38,7 +37,6 @@ class HelmInstallTest {
 
     @BeforeAll
     static void start() throws IOException {
-        assumeTrue(isInstalled(), "helm is not on the PATH: nothing to test with");
         KubectlSession.of(davit.running(), folder); // writes the kubeconfig
         controllers = new ControlPlaneOfTests()
                 .start(davit.running().config("admin"), new TestNodes(3, ""), new OperatorClock(Clock.systemUTC()));
@@ -47,11 +45,6 @@ class HelmInstallTest {
     @AfterAll
     static void stop() throws Exception {
         controllers.close();
-    }
-
-    private static boolean isInstalled() {
-        return Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
-                .anyMatch(each -> Files.isExecutable(Path.of(each, "helm")));
     }
 
     private static Printed install(String release, String timeout, String... more) throws Exception {

@@ -1,7 +1,6 @@
 package io.davit.test.controllers;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.davit.controllers.ControlPlane;
 import io.davit.node.Nodes;
@@ -19,11 +18,13 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Everyday manifests come to life on three nodes, and the kubectl on the PATH tells of it as on any cluster. */
+@Tag("e2e")
 class KubectlWorkloadsTest {
 
     private static final List<String> MANIFESTS = List.of(
@@ -50,7 +51,6 @@ class KubectlWorkloadsTest {
 
     @BeforeAll
     static void start() throws IOException {
-        assumeTrue(KubectlSession.isInstalled(), "kubectl is not on the PATH: nothing to test with");
         kubectl = KubectlSession.of(davit.running(), folder);
         List<Controller> all = new ArrayList<>(ControlPlane.controllers());
         all.addAll(ControlPlane.workloads());
