@@ -100,7 +100,8 @@ public final class ScriptedServer implements AutoCloseable {
         write("{\"type\": \"ERROR\", \"object\": {\"kind\": \"Status\", \"code\": 410, \"message\": \"too old\"}}\n");
     }
 
-    private void write(String event) {
+    /** Sends this text to all watches. */
+    public void write(String event) {
         open.forEach(watch -> watch.write(event));
     }
 

@@ -22,7 +22,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads and writes single objects. Every answer is an object whose metadata are {@link ObservedMeta}.
+ * Reads and writes single objects. Every answer is an object whose metadata are {@link ObservedMeta}. Lists, watches and patches
+ * return a placeholder for an object that is {@link Unreadable}.
  *
  * <p>Whatever the server refuses is a {@link KubernetesClientException} with its code.
  */
@@ -81,7 +82,7 @@ public final class ApiClient {
         String path = kind.path(
                 metadata.path("namespace").asText(null), metadata.path("name").asText());
         String query = "?force=true&fieldManager=" + encoded(manager) + (mode == Mode.DRY_RUN ? "&dryRun=All" : "");
-        return observed(send("PATCH", path + query, APPLY, object, kind.type()), manager);
+        return observed(patch(path + query, APPLY, object, kind), manager);
     }
 
     /** Applies the status alone. */
@@ -90,13 +91,21 @@ public final class ApiClient {
         String path = kind.path(
                 metadata.path("namespace").asText(null), metadata.path("name").asText());
         String query = "/status?force=true&fieldManager=" + encoded(manager);
-        return observed(send("PATCH", path + query, APPLY, object, kind.type()), manager);
+        return observed(patch(path + query, APPLY, object, kind), manager);
     }
 
     /** Changes these fields of an object with a JSON merge patch. */
     public <T extends HasMetadata> T merge(Kind<T> kind, ObjectMeta of, ObjectNode patch, String manager) {
         String path = kind.path(of.getNamespace(), of.getName()) + "?fieldManager=" + encoded(manager);
-        return observed(send("PATCH", path, MERGE, patch, kind.type()), manager);
+        return observed(patch(path, MERGE, patch, kind), manager);
+    }
+
+    private <T extends HasMetadata> T patch(String path, String contentType, ObjectNode body, Kind<T> kind) {
+        return requests.parsed("PATCH", path, requests.tell("PATCH", path, contentType, body), decoding(kind));
+    }
+
+    private <T extends HasMetadata> Requests.Reading<T> decoding(Kind<T> kind) {
+        return body -> new ObjectDecoder<>(json.mapper(), kind.type()).decode(body, 0, body.length);
     }
 
     /** Deletes the object unless it was replaced by another one of its name. It may be gone already. */
@@ -121,15 +130,27 @@ public final class ApiClient {
 
     private boolean exists(HasMetadata object) {
         ObjectMeta meta = object.getMetadata();
-        return get(Kind.of(object), meta.getNamespace(), meta.getName())
+        return find(Kind.of(object), meta.getNamespace(), meta.getName())
                 .filter(found -> found.getMetadata().getUid().equals(meta.getUid()))
                 .isPresent();
     }
 
-    /** The object as it is on the server now, with its managed fields. */
+    /**
+     * The object as it is on the server now, with its managed fields.
+     *
+     * @throws KubernetesClientException also if the object is {@link Unreadable}
+     */
     public <T extends HasMetadata> Optional<T> get(Kind<T> kind, @Nullable String namespace, String name) {
+        return find(kind, namespace, name).map(Unreadable::requireReadable);
+    }
+
+    /** The same, with a placeholder for an {@link Unreadable} object. */
+    public <T extends HasMetadata> Optional<T> find(Kind<T> kind, @Nullable String namespace, String name) {
+        if (!PathSegment.isValid(name) || (kind.namespaced() && namespace != null && !PathSegment.isValid(namespace))) {
+            return Optional.empty();
+        }
         try {
-            return Optional.of(read(kind.path(namespace, name), JSON, kind.type()));
+            return Optional.of(requests.read(kind.path(namespace, name), JSON, decoding(kind)));
         } catch (KubernetesClientException e) {
             if (e.getCode() == 404) {
                 return Optional.empty();
@@ -167,7 +188,7 @@ public final class ApiClient {
         Page<T> page;
         do {
             String part = with(path, "limit=" + PAGE + (next.isEmpty() ? "" : "&continue=" + encoded(next)));
-            page = requests.read(part, form(type, "List"), answer -> Page.read(answer, type));
+            page = requests.read(part, form(type, "List"), body -> Page.read(body, json.mapper(), type));
             page.items().forEach(item -> items.add(reduction.apply(item)));
             next = Objects.requireNonNullElse(page.metadata().getContinue(), "");
         } while (!next.isEmpty());
@@ -217,7 +238,7 @@ public final class ApiClient {
      * @param accept such as {@code application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1}
      */
     public <R> R read(String path, String accept, Class<R> answer) {
-        return requests.read(path, accept, from -> from.readValueAs(answer));
+        return requests.read(path, accept, body -> json.mapper().readValue(body, answer));
     }
 
     /** The same as bytes, for readers of their own. */

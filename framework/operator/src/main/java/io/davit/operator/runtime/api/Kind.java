@@ -46,12 +46,13 @@ public record Kind<T extends HasMetadata>(
     /** The path of all objects, in the namespace or, if it is null, in all. */
     public String path(@Nullable String namespace) {
         String root = apiVersion.contains("/") ? "/apis/" + apiVersion : "/api/" + apiVersion;
-        return root + (namespaced && namespace != null ? "/namespaces/" + namespace : "") + "/" + plural;
+        return root + (namespaced && namespace != null ? "/namespaces/" + PathSegment.of(namespace) : "") + "/"
+                + plural;
     }
 
     /** The path of one object, such as {@code /apis/apps/v1/namespaces/default/deployments/web}. */
     public String path(@Nullable String namespace, String object) {
-        return path(namespace) + "/" + object;
+        return path(namespace) + "/" + PathSegment.of(object);
     }
 
     /** As messages name an object: {@code Deployment default/web}. */

@@ -50,6 +50,7 @@ public final class KubernetesJson {
         mapper.configure(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES, false);
         // Go writes an empty list as null in some places.
         mapper.configOverride(List.class).setSetterInfo(JsonSetter.Value.forValueNulls(Nulls.AS_EMPTY));
+        mapper.setAnnotationIntrospector(new EmbeddedJson());
         mapper.addHandler(new StatusFields());
         SimpleModule module = new SimpleModule("davit");
         module.setDeserializerModifier(new Readers());

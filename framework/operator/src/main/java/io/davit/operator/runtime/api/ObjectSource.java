@@ -1,11 +1,12 @@
 package io.davit.operator.runtime.api;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.type.CollectionType;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -43,14 +44,17 @@ public interface ObjectSource {
 
             @Override
             public <T extends HasMetadata> Optional<T> find(Class<T> kind, @Nullable String namespace, String name) {
-                return items(kind, Kind.of(kind).path(namespace) + "?fieldSelector=metadata.name%3D" + name).stream()
+                return items(
+                                kind,
+                                Kind.of(kind).path(namespace) + "?fieldSelector=metadata.name%3D"
+                                        + URLEncoder.encode(name, StandardCharsets.UTF_8))
+                        .stream()
                         .findFirst();
             }
 
             private <T extends HasMetadata> List<T> items(Class<T> kind, String path) {
                 try (InputStream answer = server.read(path)) {
-                    CollectionType list = json.getTypeFactory().constructCollectionType(List.class, kind);
-                    return json.convertValue(json.readTree(answer).path("items"), list);
+                    return Page.read(answer.readAllBytes(), json, kind).items();
                 } catch (IOException e) {
                     throw new UncheckedIOException(e);
                 }

@@ -2,31 +2,50 @@ package io.davit.operator.runtime.api;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ListMeta;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A part of a list.
+ * A page of a list. An item that its class cannot hold is there as a {@linkplain Unreadable placeholder}.
  *
- * <p>What Jackson knows of a class takes much memory, and time to find out. So it is not asked before there is an object: most kinds have none in
- * most clusters.
+ * <p>Jackson's introspection of a class takes much memory and time, so it waits until there is an object: most kinds have none in most clusters.
  */
 record Page<T>(ListMeta metadata, List<T> items) {
 
-    static <T> Page<T> read(JsonParser from, Class<T> type) throws IOException {
+    private interface ItemReader<T> {
+        T read() throws IOException;
+    }
+
+    static <T extends HasMetadata> Page<T> read(byte[] body, ObjectMapper json, Class<T> type) throws IOException {
+        try (JsonParser from = json.createParser(body)) {
+            return read(from, json, () -> from.readValueAs(type));
+        } catch (IOException | RuntimeException | StackOverflowError e) {
+            // Decoding each item on its own parses it twice, so only a page that needs it pays for that.
+            ObjectDecoder<T> decoder = new ObjectDecoder<>(json, type);
+            try (JsonParser from = ObjectDecoder.parser(body, body.length)) {
+                return read(from, json, () -> decoder.next(from, body));
+            }
+        }
+    }
+
+    private static <T> Page<T> read(JsonParser from, ObjectMapper json, ItemReader<T> item) throws IOException {
         ListMeta metadata = new ListMeta();
         List<T> items = new ArrayList<>();
-        from.nextToken();
+        if (from.nextToken() != JsonToken.START_OBJECT) {
+            throw new IOException("not a list");
+        }
         for (String field = from.nextFieldName(); field != null; field = from.nextFieldName()) {
             JsonToken value = from.nextToken();
             switch (field) {
-                case "metadata" -> metadata = from.readValueAs(ListMeta.class);
+                case "metadata" -> metadata = json.readValue(from, ListMeta.class);
                 case "items" -> {
                     // Go writes an empty list as null in some places.
                     while (value == JsonToken.START_ARRAY && from.nextToken() != JsonToken.END_ARRAY) {
-                        items.add(from.readValueAs(type));
+                        items.add(item.read());
                     }
                 }
                 default -> from.skipChildren();

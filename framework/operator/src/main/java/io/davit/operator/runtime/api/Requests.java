@@ -1,6 +1,5 @@
 package io.davit.operator.runtime.api;
 
-import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fabric8.kubernetes.api.model.Status;
@@ -32,7 +31,7 @@ record Requests(KubernetesClient client, ObjectMapper json, Duration timeout) {
 
     /** Makes something of an answer. */
     interface Reading<R> {
-        R read(JsonParser answer) throws IOException;
+        R read(byte[] body) throws IOException;
     }
 
     <R> R read(String path, String accept, Reading<R> reading) {
@@ -40,7 +39,7 @@ record Requests(KubernetesClient client, ObjectMapper json, Duration timeout) {
     }
 
     <R> R send(String method, String path, String contentType, @Nullable Object body, Class<R> answer) {
-        return parsed(method, path, tell(method, path, contentType, body), from -> from.readValueAs(answer));
+        return parsed(method, path, tell(method, path, contentType, body), bytes -> json.readValue(bytes, answer));
     }
 
     /** @return the answer as it came */
@@ -74,13 +73,14 @@ record Requests(KubernetesClient client, ObjectMapper json, Duration timeout) {
         try {
             return body == null ? "" : json.writeValueAsString(body);
         } catch (JsonProcessingException e) {
-            throw new IllegalArgumentException(method + " " + path + ": the body cannot be written as JSON", e);
+            throw new IllegalArgumentException(
+                    method + " " + path + ": the body cannot be written as JSON: " + e.getOriginalMessage(), e);
         }
     }
 
-    private <R> R parsed(String method, String path, byte[] body, Reading<R> reading) {
-        try (JsonParser answer = json.createParser(body)) {
-            return reading.read(answer);
+    <R> R parsed(String method, String path, byte[] body, Reading<R> reading) {
+        try {
+            return reading.read(body);
         } catch (IOException e) {
             throw new KubernetesClientException(
                     method + " " + path + ": no answer that can be read: " + e.getMessage(), e);

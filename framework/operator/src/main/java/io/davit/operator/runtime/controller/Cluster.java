@@ -36,6 +36,9 @@ public interface Cluster {
     /**
      * Watches all objects of a kind; controllers and operators share the watch. Its objects are shared, too: change copies.
      *
+     * <p>For an object that its class cannot hold, {@link Watched#get} throws, and lists have a {@linkplain io.davit.operator.runtime.api.Unreadable
+     * placeholder}.
+     *
      * @param key what a change of an object concerns; null for nothing
      */
     <T extends HasMetadata> Watched<T> watch(Class<T> kind, Function<T, @Nullable Key> key);

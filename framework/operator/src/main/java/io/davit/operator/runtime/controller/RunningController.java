@@ -7,6 +7,7 @@ import io.davit.operator.runtime.metrics.Telemetry;
 import io.davit.operator.runtime.reconcile.Shared;
 import io.davit.operator.runtime.watch.Change;
 import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.runtime.watch.PerObject;
 import io.davit.operator.runtime.watch.Scope;
 import io.davit.operator.runtime.watch.Watched;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -125,6 +126,7 @@ public final class RunningController implements Cluster, AutoCloseable {
     @Override
     public <T extends HasMetadata> Watched<T> indexed(Class<T> kind, String index, Function<T, List<String>> keys) {
         Watched<T> objects = shared.watches().of(Scope.all(Kind.of(kind), shared.namespaces()), index, keys);
+        objects.rejectUnreadable();
         watched.add(objects);
         return objects;
     }
@@ -138,9 +140,10 @@ public final class RunningController implements Cluster, AutoCloseable {
     private <T extends HasMetadata> Watched<T> watch(Scope<T> scope, Function<T, Collection<Key>> keys) {
         Watched<T> objects = shared.watches().of(scope);
         objects.onChange(change -> concerned(change, keys).forEach(this::wake));
+        objects.rejectUnreadable();
         watched.add(objects);
         initial.add(() -> objects.all().stream()
-                .flatMap(object -> keys.apply(object).stream())
+                .flatMap(object -> PerObject.keys(keys, object).stream())
                 .distinct()
                 .forEach(this::wake));
         return objects;
@@ -182,10 +185,10 @@ public final class RunningController implements Cluster, AutoCloseable {
         T after = change.after();
         Set<Key> all = new LinkedHashSet<>();
         if (before != null) {
-            all.addAll(keys.apply(before));
+            all.addAll(PerObject.keys(keys, before));
         }
         if (after != null) {
-            all.addAll(keys.apply(after));
+            all.addAll(PerObject.keys(keys, after));
         }
         return all;
     }

@@ -1,5 +1,6 @@
 package io.davit.operator.runtime.discovery;
 
+import io.davit.operator.runtime.api.PathSegment;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -25,11 +26,12 @@ public record ServerResource(
     /** The path of all objects, in the namespace or, if it is null, in all. */
     public String path(@Nullable String namespace) {
         String root = group.isEmpty() ? "/api/" + version : "/apis/" + group + "/" + version;
-        return root + (namespace != null && namespaced ? "/namespaces/" + namespace : "") + "/" + plural;
+        return root + (namespace != null && namespaced ? "/namespaces/" + PathSegment.of(namespace) : "") + "/"
+                + plural;
     }
 
     public String path(@Nullable String namespace, String name) {
-        return path(namespace) + "/" + name;
+        return path(namespace) + "/" + PathSegment.of(name);
     }
 
     public boolean can(String... wanted) {

@@ -11,6 +11,7 @@ import io.davit.operator.runtime.status.Problem.Severity;
 import io.davit.operator.runtime.status.Readiness;
 import io.davit.operator.runtime.watch.Watched;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -65,6 +66,7 @@ final class Arguments {
                 case Input.Result given -> result(step, given);
             };
         }
+        UnreadableObjects.reject(Arrays.asList(arguments));
         return arguments;
     }
 

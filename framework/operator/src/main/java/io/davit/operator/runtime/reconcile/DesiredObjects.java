@@ -144,6 +144,8 @@ final class DesiredObjects<P extends HasMetadata> {
     List<Problem> unready() {
         List<Problem> unready = new ArrayList<>();
         kept.forEach((step, objects) -> {
+            objects.forEach(
+                    object -> UnreadableObjects.problem(step.name(), object).ifPresent(unready::add));
             if (step.desired().awaited()) {
                 for (HasMetadata object : objects) {
                     Optional<String> missing = Readiness.missing(object);

@@ -21,6 +21,9 @@ public final class Methods {
 
     /** What the method returns; what it throws is thrown as it is. */
     public @Nullable Object call(Step step, Object[] arguments) throws Exception {
+        for (Object argument : arguments) {
+            UnreadableObjects.reject(argument);
+        }
         Method method = step.method();
         try {
             return method.invoke(bean, arguments);

@@ -54,7 +54,8 @@ final class Pass<P extends HasMetadata> {
     }
 
     Reconciled<P> run() {
-        P complete = withDefaults();
+        UnreadableObjects.problem(null, resource).ifPresent(problems::add);
+        P complete = problems.all().isEmpty() ? withDefaults() : null;
         if (complete != null && isValid(complete)) {
             Arguments arguments = new Arguments(complete, now, results, this::present);
             for (Step step : operator.plan().steps()) {

@@ -2,6 +2,7 @@ package io.davit.operator.runtime.reconcile;
 
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.runtime.api.Kind;
+import io.davit.operator.runtime.api.Unreadable;
 import io.davit.operator.runtime.apply.ChangedMeanwhile;
 import io.davit.operator.runtime.event.EventRecorder;
 import io.davit.operator.runtime.explain.Explanation;
@@ -159,7 +160,7 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
     private void leave(Key key) {
         Optional<P> stays = operator.plan().selector().isEmpty()
                 ? Optional.empty()
-                : operator.api().get(operator.kind(), key.namespace(), key.name());
+                : operator.api().find(operator.kind(), key.namespace(), key.name());
         if (stays.isPresent()) {
             Reconciled<P> done = departure.run(stays.get(), true);
             if (!done.problems().isEmpty()) {
@@ -202,7 +203,9 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
             if (resource.isMarkedForDeletion()) {
                 done = departure.run(resource, false);
             } else {
-                if (operator.plan().needsFinalizer() && !finalizer.isOn(resource)) {
+                if (operator.plan().needsFinalizer()
+                        && !finalizer.isOn(resource)
+                        && Unreadable.of(resource).isEmpty()) {
                     resource = finalizer.add(resource);
                     operator.resources().wrote(resource);
                 }

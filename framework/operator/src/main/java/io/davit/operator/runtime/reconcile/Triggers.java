@@ -1,6 +1,7 @@
 package io.davit.operator.runtime.reconcile;
 
 import io.davit.operator.runtime.api.Kind;
+import io.davit.operator.runtime.api.Unreadable;
 import io.davit.operator.runtime.watch.Change;
 import io.davit.operator.runtime.watch.Key;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -47,6 +48,8 @@ final class Triggers<P extends HasMetadata> {
         ObjectMeta then = change.before().getMetadata();
         return now.getGeneration() == null
                 || !now.getGeneration().equals(then.getGeneration())
+                || Unreadable.of(change.before()).isPresent()
+                        != Unreadable.of(change.after()).isPresent()
                 || !Objects.equals(now.getUid(), then.getUid())
                 || !Objects.equals(now.getDeletionTimestamp(), then.getDeletionTimestamp())
                 || !Objects.equals(now.getLabels(), then.getLabels())

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.Kind;
 import io.davit.operator.runtime.api.ObservedMeta;
+import io.davit.operator.runtime.api.Unreadable;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.CustomResource;
@@ -98,6 +99,9 @@ public final class StatusWriter<P extends HasMetadata> {
     }
 
     private ObjectNode present(P resource) {
+        if (Unreadable.of(resource).map(Unreadable::status).orElse(null) instanceof ObjectNode stored) {
+            return stored.deepCopy();
+        }
         Object status = resource instanceof CustomResource<?, ?> custom ? custom.getStatus() : null;
         ObjectNode present =
                 status == null ? JsonNodeFactory.instance.objectNode() : (ObjectNode) api.valueTree(status);

@@ -35,7 +35,7 @@ final class Feed<T extends HasMetadata> implements AutoCloseable {
                         scope.path(namespace),
                         scope.kind().type(),
                         object -> api.observed(object, scope.manager()),
-                        change -> listeners.forEach(listener -> listener.accept(change)))));
+                        change -> PerObject.tell(listeners, change))));
     }
 
     Scope<T> scope() {

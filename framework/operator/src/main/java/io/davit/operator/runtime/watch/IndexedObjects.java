@@ -86,7 +86,7 @@ final class IndexedObjects<T extends HasMetadata> {
     private Set<Place> placesOf(T object) {
         Set<Place> found = new HashSet<>();
         indexes.forEach((index, indexKeys) ->
-                indexKeys.apply(object).forEach(indexKey -> found.add(new Place(index, indexKey))));
+                PerObject.keys(indexKeys, object).forEach(indexKey -> found.add(new Place(index, indexKey))));
         return found;
     }
 }

@@ -2,6 +2,7 @@ package io.davit.operator.runtime.watch;
 
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.Listing;
+import io.davit.operator.runtime.api.Unreadable;
 import io.davit.operator.runtime.api.WatchStream;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -10,6 +11,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
@@ -23,13 +25,17 @@ import org.slf4j.LoggerFactory;
 /**
  * Keeps in memory what a path of the API server lists: it lists the objects once, and then watches them for as long as it is open.
  *
- * <p>A watch that ends goes on where it was. Only when the server no longer knows what happened since then, everything is listed again, and what
- * changed meanwhile is reported.
+ * <p>A watch that ends goes on where it was. When the server no longer knows what happened since then, or the watch keeps failing, everything is
+ * listed again, and what changed meanwhile is reported. An object that its class cannot hold is kept as a {@linkplain Unreadable placeholder}.
  */
 public final class Reflector<T extends HasMetadata> implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Reflector.class);
     private static final int GONE = 410;
+    private static final int TOO_MANY_REQUESTS = 429;
+
+    /** After this many errors from the server in a row, the revision may be their cause. */
+    private static final int FAILURES_BEFORE_RELIST = 2;
 
     /** The server ends a watch after one to two times this, so that the watches of many clients spread over its replicas. */
     private static final int SECONDS = 300;
@@ -147,18 +153,34 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
                 int code = e instanceof KubernetesClientException refused ? refused.getCode() : 0;
                 if (code == 0) {
                     lost = System.nanoTime();
-                } else if (code == GONE) {
+                }
+                if (needsRelist(e, code)) {
                     revision = "";
                 }
-                String reason = String.valueOf(e.getMessage());
+                String reason = Objects.requireNonNullElse(e.getMessage(), e.toString());
                 // An old revision expires with each compaction and each change of a definition. That of a new list must
                 // not.
                 if (code != GONE || !resumes) {
                     failed(reason);
                 }
                 problem = reason;
+            } catch (Error e) {
+                // The handler may end the process. If it does not, the watch must go on.
+                problem = "the watch failed with an error";
+                revision = "";
+                failures++;
+                Thread.currentThread().getUncaughtExceptionHandler().uncaughtException(Thread.currentThread(), e);
             }
         }
+    }
+
+    private boolean needsRelist(Exception failure, int code) {
+        return switch (failure) {
+            case IOException _ -> false;
+            case KubernetesClientException _ ->
+                code == GONE || (code > 0 && code != TOO_MANY_REQUESTS && failures >= FAILURES_BEFORE_RELIST);
+            default -> true;
+        };
     }
 
     private void failed(String reason) {
@@ -228,6 +250,12 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
         T before = objects.get(Key.of(after));
         if (before == null || !Objects.equals(version(before), version(after))) {
             objects.put(after);
+            Optional<String> unreadable = Unreadable.of(after).map(Unreadable::message);
+            if (unreadable.isPresent()
+                    && (before == null
+                            || !unreadable.equals(Unreadable.of(before).map(Unreadable::message)))) {
+                LOG.warn("{}", unreadable.get());
+            }
             tell(new Change<>(before, after));
         }
     }

@@ -1,5 +1,6 @@
 package io.davit.operator.runtime.watch;
 
+import io.davit.operator.runtime.api.Unreadable;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * All objects of one {@link Scope}, kept in memory without their managed fields, as one operator or controller sees them: its own writes are no
- * news to it. Objects are shared: nobody may change them.
+ * news to it. Objects are shared: nobody may change them. An object that its class cannot hold is there as a {@linkplain Unreadable placeholder}.
  */
 public final class Watched<T extends HasMetadata> {
 
@@ -33,6 +34,7 @@ public final class Watched<T extends HasMetadata> {
     private final Map<String, Function<T, List<String>>> indexes = new ConcurrentHashMap<>();
     private final RecentWrites<T> recent;
     private final List<Consumer<Change<T>>> listeners = new CopyOnWriteArrayList<>();
+    private volatile boolean rejectsUnreadable;
 
     Watched(Feed<T> feed) {
         this.feed = feed;
@@ -60,7 +62,17 @@ public final class Watched<T extends HasMetadata> {
         feed.index(name, keys);
     }
 
+    /** Makes {@link #get} throw for an {@link Unreadable} object, for callers that do not check for placeholders. */
+    public void rejectUnreadable() {
+        rejectsUnreadable = true;
+    }
+
     public Optional<T> get(Key key) {
+        Optional<T> found = newest(key);
+        return rejectsUnreadable ? found.map(Unreadable::requireReadable) : found;
+    }
+
+    private Optional<T> newest(Key key) {
         return recent.newest(key, feed.get(key));
     }
 
@@ -97,7 +109,7 @@ public final class Watched<T extends HasMetadata> {
         return Stream.concat(feed.all(), recent.pending())
                 .map(Key::of)
                 .distinct()
-                .flatMap(key -> get(key).stream())
+                .flatMap(key -> newest(key).stream())
                 .sorted(BY_NAME)
                 .toList();
     }
@@ -164,7 +176,7 @@ public final class Watched<T extends HasMetadata> {
 
     private boolean matches(String index, String indexKey, T object) {
         Function<T, List<String>> keys = indexes.get(index);
-        return keys != null && keys.apply(object).contains(indexKey);
+        return keys != null && PerObject.keys(keys, object).contains(indexKey);
     }
 
     private static Map<String, String> labelsOf(HasMetadata object) {
@@ -181,7 +193,7 @@ public final class Watched<T extends HasMetadata> {
 
     private void tell(Change<T> change) {
         if (!recent.isKnown(change)) {
-            listeners.forEach(listener -> listener.accept(change));
+            PerObject.tell(listeners, change);
         }
     }
 }

@@ -84,6 +84,29 @@ class ReflectorTest {
         assertThat(changes).containsExactlyInAnyOrder("gone was deleted", "other changed", "new was added");
     }
 
+    @Test
+    void listAgainAfterAMalformedEvent() throws Exception {
+        ScriptedServer server = serve(100);
+        watch(server, 1);
+        server.objects.put("missed", 4);
+
+        server.write("{\"type\": \"ADDED\", \"object\": {]\n");
+
+        TestServer.await("a new list", () -> changes.contains("missed was added"));
+    }
+
+    @Test
+    void listAgainWhenTheServerKeepsFailingTheWatch() throws Exception {
+        ScriptedServer server = serve(100);
+        watch(server, 1);
+        server.objects.put("missed", 4);
+
+        TestServer.await("a new list", () -> {
+            server.write("{\"type\": \"ERROR\", \"object\": {\"code\": 500, \"message\": \"corrupt\"}}\n");
+            return changes.contains("missed was added");
+        });
+    }
+
     /** As when a definition changes again and again. Pauses that doubled each time would add up to minutes. */
     @Test
     void pausesDoNotGrowWhileWatchesWork() throws Exception {

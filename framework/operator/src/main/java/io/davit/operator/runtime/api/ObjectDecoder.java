@@ -1,0 +1,208 @@
+package io.davit.operator.runtime.api;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.exc.InputCoercionException;
+import com.fasterxml.jackson.databind.JsonMappingException;
+import com.fasterxml.jackson.databind.JsonMappingException.Reference;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.exc.MismatchedInputException;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Decodes one object on its own. An object that its class cannot hold becomes a placeholder, marked {@link Unreadable}. */
+final class ObjectDecoder<T extends HasMetadata> {
+
+    /** The API server accepts deeper nesting and longer names and numbers than Jackson does by default. */
+    private static final JsonFactory UNLIMITED = JsonFactory.builder()
+            .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
+            .streamReadConstraints(StreamReadConstraints.builder()
+                    .maxNestingDepth(Integer.MAX_VALUE)
+                    .maxNameLength(Integer.MAX_VALUE)
+                    .maxNumberLength(Integer.MAX_VALUE)
+                    .build())
+            .build();
+
+    /** A placeholder leaves out what is nested deeper. */
+    private static final int MAX_DEPTH = 100;
+
+    /** How many values are left out one at a time; then only the metadata is kept. */
+    private static final int MAX_ATTEMPTS = 8;
+
+    private static final int MAX_PATH_LENGTH = 200;
+    private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
+
+    private final ObjectMapper json;
+    private final Class<T> type;
+
+    ObjectDecoder(ObjectMapper json, Class<T> type) {
+        this.json = json;
+        this.type = type;
+    }
+
+    /** A parser that can {@linkplain #next find the end} of any object. */
+    static JsonParser parser(byte[] source, int length) throws IOException {
+        return UNLIMITED.createParser(source, 0, length);
+    }
+
+    /** Decodes the object that starts at the parser's current token, and moves the parser to its end. */
+    T next(JsonParser from, byte[] source) throws IOException {
+        int start = (int) from.currentTokenLocation().getByteOffset();
+        from.skipChildren();
+        return decode(source, start, (int) from.currentLocation().getByteOffset() - start);
+    }
+
+    /** @throws IOException if this is not JSON, or not a Kubernetes object */
+    T decode(byte[] source, int offset, int length) throws IOException {
+        try {
+            return json.readValue(source, offset, length, type);
+        } catch (IOException | RuntimeException | StackOverflowError e) {
+            try (JsonParser from = UNLIMITED.createParser(source, offset, length)) {
+                from.nextToken();
+                if (tree(from, 0) instanceof ObjectNode tree
+                        && tree.path("metadata").isObject()) {
+                    return placeholder(tree, e);
+                }
+            }
+            throw new IOException("not a Kubernetes object", e);
+        }
+    }
+
+    private T placeholder(ObjectNode tree, Throwable failure) throws IOException {
+        JsonNode metadata = tree.path("metadata");
+        String namespace =
+                metadata.has("namespace") ? metadata.path("namespace").asText() + "/" : "";
+        Unreadable mark = new Unreadable(
+                "%s %s%s cannot be read: %s"
+                        .formatted(
+                                tree.path("kind").asText(type.getSimpleName()),
+                                namespace,
+                                metadata.path("name").asText(),
+                                describe(failure)),
+                tree.path("status").deepCopy());
+        T object = readablePart(tree);
+        mark.mark(object);
+        return object;
+    }
+
+    private T readablePart(ObjectNode tree) throws IOException {
+        for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+            try {
+                return json.treeToValue(tree, type);
+            } catch (JsonProcessingException | RuntimeException e) {
+                List<Reference> path = path(e);
+                if (path.isEmpty() || !remove(tree, path) || !tree.has("metadata")) {
+                    break;
+                }
+            }
+        }
+        try {
+            var constructor = type.getDeclaredConstructor();
+            constructor.setAccessible(true);
+            T object = constructor.newInstance();
+            object.setMetadata(json.treeToValue(tree.required("metadata"), ObjectMeta.class));
+            return object;
+        } catch (ReflectiveOperationException e) {
+            throw new IOException(type.getName() + " needs a constructor without parameters", e);
+        }
+    }
+
+    /** Removes the value at the path or, if there is none, the closest value around it. */
+    private static boolean remove(JsonNode parent, List<Reference> path) {
+        String name = path.getFirst().getFieldName();
+        int index = path.getFirst().getIndex();
+        JsonNode child = name != null ? parent.get(name) : parent.get(index);
+        if (child == null) {
+            return false;
+        }
+        if (path.size() == 1 || !remove(child, path.subList(1, path.size()))) {
+            if (parent instanceof ObjectNode object) {
+                object.remove(name);
+            } else {
+                ((ArrayNode) parent).remove(index);
+            }
+        }
+        return true;
+    }
+
+    private static JsonNode tree(JsonParser from, int depth) throws IOException {
+        if (depth > MAX_DEPTH) {
+            from.skipChildren();
+            return NODES.nullNode();
+        }
+        return switch (from.currentToken()) {
+            case START_OBJECT -> {
+                ObjectNode object = NODES.objectNode();
+                for (String name = from.nextFieldName(); name != null; name = from.nextFieldName()) {
+                    from.nextToken();
+                    object.set(name, tree(from, depth + 1));
+                }
+                yield object;
+            }
+            case START_ARRAY -> {
+                ArrayNode array = NODES.arrayNode();
+                while (from.nextToken() != JsonToken.END_ARRAY) {
+                    array.add(tree(from, depth + 1));
+                }
+                yield array;
+            }
+            case VALUE_STRING -> NODES.textNode(from.getText());
+            case VALUE_TRUE, VALUE_FALSE -> NODES.booleanNode(from.getBooleanValue());
+            case VALUE_NUMBER_INT ->
+                switch (from.getNumberType()) {
+                    case INT -> NODES.numberNode(from.getIntValue());
+                    case LONG -> NODES.numberNode(from.getLongValue());
+                    default -> NODES.numberNode(from.getDoubleValue());
+                };
+            case VALUE_NUMBER_FLOAT -> NODES.numberNode(from.getDoubleValue());
+            case null, default -> NODES.nullNode();
+        };
+    }
+
+    private static List<Reference> path(Throwable failure) {
+        return failure instanceof JsonMappingException mapping ? mapping.getPath() : List.of();
+    }
+
+    /** Names the field and the expected type. Jackson's own message quotes the value, which may be a credential. */
+    private static String describe(Throwable failure) {
+        List<String> steps = new ArrayList<>();
+        for (Reference step : path(failure)) {
+            steps.add(step.getFieldName() != null ? "." + step.getFieldName() : "[" + step.getIndex() + "]");
+        }
+        String field = steps.isEmpty() ? "the object" : String.join("", steps).replaceFirst("^\\.", "");
+        if (field.length() > MAX_PATH_LENGTH) {
+            field = field.substring(0, field.offsetByCodePoints(0, MAX_PATH_LENGTH / 2)) + "…";
+        }
+        Throwable cause = Objects.requireNonNullElse(failure.getCause(), failure);
+        if (cause instanceof InputCoercionException range) {
+            return field + " is out of range for " + name(range.getTargetType());
+        }
+        if (failure instanceof MismatchedInputException mismatch) {
+            return field + " is not a valid " + name(mismatch.getTargetType());
+        }
+        return field + " is not valid: "
+                + switch (cause) {
+                    case JsonProcessingException jackson -> jackson.getOriginalMessage();
+                    case StackOverflowError _ -> "it is nested too deeply";
+                    default ->
+                        Objects.requireNonNullElse(
+                                cause.getMessage(), cause.getClass().getSimpleName());
+                };
+    }
+
+    private static String name(@Nullable Class<?> type) {
+        return type == null ? "value" : type.getSimpleName();
+    }
+}

@@ -1,0 +1,36 @@
+package io.davit.operator.runtime.reconcile;
+
+import io.davit.operator.Stalled;
+import io.davit.operator.runtime.api.Unreadable;
+import io.davit.operator.runtime.status.Problem;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Keeps placeholders of {@link Unreadable} objects away from an operator's methods: the resource is stalled until the object changes. */
+final class UnreadableObjects {
+
+    private UnreadableObjects() {}
+
+    /** @param method the method whose object it is; null for the resource itself */
+    static Optional<Problem> problem(@Nullable String method, HasMetadata object) {
+        return Unreadable.of(object)
+                .map(mark -> new Problem(method, Problem.Severity.STALLED, Unreadable.REASON, mark.message()));
+    }
+
+    /** @throws Stalled if the argument is a placeholder, or contains one */
+    static void reject(@Nullable Object argument) {
+        switch (argument) {
+            case HasMetadata object ->
+                Unreadable.of(object).ifPresent(mark -> {
+                    throw new Stalled(Unreadable.REASON, mark.message());
+                });
+            case Optional<?> optional -> optional.ifPresent(UnreadableObjects::reject);
+            case List<?> list -> list.forEach(UnreadableObjects::reject);
+            case null, default -> {
+                // Other values do not come from the API server.
+            }
+        }
+    }
+}

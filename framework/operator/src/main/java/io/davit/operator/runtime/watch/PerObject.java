@@ -1,0 +1,42 @@
+package io.davit.operator.runtime.watch;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Calls an informer's callbacks so that their failure for one object affects no other object, and no other callback. */
+public final class PerObject {
+
+    private static final Logger LOG = LoggerFactory.getLogger(PerObject.class);
+
+    private PerObject() {}
+
+    /** The keys of an object; none if the function throws. */
+    public static <T extends HasMetadata, K> Collection<K> keys(
+            Function<T, ? extends Collection<K>> function, T object) {
+        try {
+            return function.apply(object);
+        } catch (RuntimeException e) {
+            LOG.error("The keys of {} cannot be computed", describe(object), e);
+            return List.of();
+        }
+    }
+
+    static <T extends HasMetadata> void tell(List<Consumer<Change<T>>> listeners, Change<T> change) {
+        for (Consumer<Change<T>> listener : listeners) {
+            try {
+                listener.accept(change);
+            } catch (RuntimeException e) {
+                LOG.error("A change of {} was not handled", describe(change.object()), e);
+            }
+        }
+    }
+
+    private static String describe(HasMetadata object) {
+        return object.getKind() + " " + Key.of(object);
+    }
+}

@@ -1,0 +1,277 @@
+package io.davit.operator.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import io.davit.operator.Cleanup;
+import io.davit.operator.Desired;
+import io.davit.operator.Operator;
+import io.davit.operator.Ref;
+import io.davit.operator.Related;
+import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.runtime.api.Kind;
+import io.davit.operator.runtime.api.KubernetesJson;
+import io.davit.operator.runtime.controller.Cluster;
+import io.davit.operator.runtime.controller.Controller;
+import io.davit.operator.runtime.watch.Key;
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Namespaced;
+import io.fabric8.kubernetes.client.CustomResource;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.model.annotation.Group;
+import io.fabric8.kubernetes.model.annotation.Version;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.springframework.context.ConfigurableApplicationContext;
+
+/** Objects that the API server accepts and their class rejects. */
+class UnreadableObjectsTest {
+
+    /** No schema shows what a constructor checks. */
+    public record Word(String text) {
+        public Word {
+            if (text.contains(" ")) {
+                throw new IllegalArgumentException("it has a space");
+            }
+        }
+    }
+
+    public record Spec(
+            @Nullable Word word,
+            @Nullable Word other,
+            @Nullable String source) {}
+
+    public record Status(@Nullable Word word) {}
+
+    @Group("example.com")
+    @Version("v1")
+    public static class Note extends CustomResource<Spec, Status> implements Namespaced {}
+
+    @Group("example.com")
+    @Version("v1")
+    public static class Source extends CustomResource<Spec, Void> implements Namespaced {}
+
+    @Group("example.com")
+    @Version("v1")
+    public static class Copy extends CustomResource<Spec, Void> implements Namespaced {}
+
+    @Operator
+    static class Notes {
+
+        @Related
+        Optional<Ref<Source>> source(Note note) {
+            return Optional.ofNullable(note.getSpec().source()).map(Ref::to);
+        }
+
+        @Desired
+        ConfigMap card(Note note, Optional<Source> source) {
+            return new ConfigMapBuilder()
+                    .addToData("source", source.isPresent() ? "present" : "absent")
+                    .build();
+        }
+
+        @Desired(awaited = false)
+        Copy copy(Note note) {
+            Copy copy = new Copy();
+            copy.setSpec(new Spec(note.getSpec().word(), null, null));
+            return copy;
+        }
+
+        @Cleanup
+        void cleanUp(Note note) {
+            CLEANED.add(note.getMetadata().getName());
+        }
+    }
+
+    static class Sources implements Controller {
+
+        @Override
+        public String name() {
+            return "sources";
+        }
+
+        @Override
+        public Reconcile start(Cluster cluster) {
+            var sources = cluster.watch(Source.class, Key::of);
+            cluster.indexed(
+                    Source.class,
+                    "word",
+                    source -> List.of(Optional.ofNullable(source.getSpec().word())
+                            .orElseThrow()
+                            .text()));
+            return key -> {
+                try {
+                    SEEN.put(key.name(), sources.get(key).isPresent() ? "present" : "absent");
+                } catch (KubernetesClientException e) {
+                    SEEN.put(key.name(), e.getStatus().getReason());
+                }
+                return Next.change();
+            };
+        }
+    }
+
+    private static final String GOOD = "{\"word\": {\"text\": \"a\"}}";
+    private static final String BAD = "{\"word\": {\"text\": \"a b\"}}";
+    private static final List<String> CLEANED = new CopyOnWriteArrayList<>();
+    private static final Map<String, String> SEEN = new ConcurrentHashMap<>();
+    private static final KubernetesJson JSON = new KubernetesJson();
+
+    private static TestServer server;
+    private static ApiClient api;
+    private static ConfigurableApplicationContext application;
+
+    @BeforeAll
+    static void start() throws IOException {
+        server = new TestServer();
+        server.install(Note.class, Source.class, Copy.class);
+        api = new ApiClient(server.client(), JSON, Duration.ofSeconds(30));
+        apply(Note.class, "early", BAD);
+        apply(Source.class, "early", BAD);
+        application = server.run(List.of(Notes.class, Sources.class));
+    }
+
+    @AfterAll
+    static void stop() {
+        application.close();
+        server.close();
+    }
+
+    @Test
+    void oneThatExistsAtStartUpStallsOnlyItself() throws Exception {
+        apply(Note.class, "neighbor", GOOD);
+
+        awaitCondition("neighbor", "Ready", "");
+        awaitCondition("early", "Stalled", "Note default/early cannot be read: spec.word is not valid: it has a space");
+        assertThat(read(Note.class, "early").at("/metadata/finalizers")).isEmpty();
+    }
+
+    @Test
+    void aResourceKeepsItsDependentsAndRecovers() throws Exception {
+        apply(Note.class, "changed", GOOD);
+        awaitCondition("changed", "Ready", "");
+        JsonNode card = read(ConfigMap.class, "changed");
+
+        apply(Note.class, "changed", BAD);
+        awaitCondition("changed", "Stalled", "spec.word");
+        apply(Note.class, "changed", GOOD);
+
+        awaitCondition("changed", "Ready", "");
+        assertThat(read(ConfigMap.class, "changed")).isNotEmpty().isEqualTo(card);
+    }
+
+    @Test
+    void anUnreadableStatusIsKept() throws Exception {
+        apply(Note.class, "status", GOOD);
+        awaitCondition("status", "Ready", "");
+
+        merge(path(Note.class, "status") + "/status", "{\"status\": " + BAD + "}");
+
+        awaitCondition("status", "Stalled", "status.word");
+        assertThat(read(Note.class, "status").at("/status/word/text").asText()).isEqualTo("a b");
+    }
+
+    @Test
+    void cleanupWaitsUntilTheResourceIsReadable() throws Exception {
+        apply(Note.class, "deleted", GOOD);
+        awaitCondition("deleted", "Ready", "");
+        apply(Note.class, "deleted", BAD);
+        api.tell("DELETE", path(Note.class, "deleted"), "application/json", null);
+
+        awaitCondition("deleted", "Stalled", "cleanUp: Note default/deleted cannot be read");
+        assertThat(CLEANED).doesNotContain("deleted");
+        apply(Note.class, "deleted", GOOD);
+
+        TestServer.await("the deletion", () -> read(Note.class, "deleted").isMissingNode());
+        assertThat(CLEANED).contains("deleted");
+    }
+
+    @Test
+    void aRelatedObjectIsNotTakenForAbsent() throws Exception {
+        apply(Source.class, "odd", BAD);
+        apply(Note.class, "reader", "{\"source\": \"odd\"}");
+
+        awaitCondition("reader", "Stalled", "Source default/odd cannot be read: spec.word");
+        assertThat(read(ConfigMap.class, "reader").isMissingNode()).isTrue();
+        apply(Source.class, "odd", GOOD);
+
+        awaitCondition("reader", "Ready", "");
+        assertThat(read(ConfigMap.class, "reader").at("/data/source").asText()).isEqualTo("present");
+    }
+
+    @Test
+    void aDependentIsRepairedIfTheFieldIsTheOperatorsAndElseReported() throws Exception {
+        apply(Note.class, "owner", GOOD);
+        awaitCondition("owner", "Ready", "");
+        String uid = read(Copy.class, "owner").at("/metadata/uid").asText();
+
+        merge(path(Copy.class, "owner"), "{\"spec\": " + BAD + "}");
+        TestServer.await(
+                "the repair",
+                () -> read(Copy.class, "owner").at("/spec/word/text").asText().equals("a"));
+        merge(path(Copy.class, "owner"), "{\"spec\": {\"other\": {\"text\": \"a b\"}}}");
+
+        awaitCondition("owner", "Stalled", "Copy default/owner cannot be read: spec.other");
+        assertThat(read(Copy.class, "owner").at("/metadata/uid").asText()).isEqualTo(uid);
+    }
+
+    @Test
+    void aControllerGoesOnAndSeesTheDeletion() throws Exception {
+        apply(Source.class, "late", GOOD);
+        TestServer.await("both", () -> SEEN.containsKey("early") && SEEN.containsKey("late"));
+        assertThat(SEEN).containsEntry("early", "Unreadable").containsEntry("late", "present");
+
+        api.tell("DELETE", path(Source.class, "early"), "application/json", null);
+
+        TestServer.await("the deletion", () -> "absent".equals(SEEN.get("early")));
+    }
+
+    private static String path(Class<? extends HasMetadata> type, String name) {
+        return Kind.of(type).path("default", name);
+    }
+
+    private static void apply(Class<? extends HasMetadata> type, String name, String spec) throws IOException {
+        String object = """
+                {"apiVersion": "example.com/v1", "kind": "%s", "metadata": {"name": "%s"}, "spec": %s}""".formatted(type.getSimpleName(), name, spec);
+        api.tell(
+                "PATCH",
+                path(type, name) + "?fieldManager=test",
+                "application/apply-patch+yaml",
+                JSON.mapper().readTree(object));
+    }
+
+    private static void merge(String path, String patch) throws IOException {
+        api.tell("PATCH", path, "application/merge-patch+json", JSON.mapper().readTree(patch));
+    }
+
+    private static JsonNode read(Class<? extends HasMetadata> type, String name) {
+        try {
+            return api.read(path(type, name), "application/json", JsonNode.class);
+        } catch (KubernetesClientException e) {
+            assertThat(e.getCode()).isEqualTo(404);
+            return MissingNode.getInstance();
+        }
+    }
+
+    private static void awaitCondition(String note, String type, String message) throws InterruptedException {
+        TestServer.await(
+                note + " is " + type + ": " + message,
+                () -> read(Note.class, note)
+                        .at("/status/conditions")
+                        .valueStream()
+                        .anyMatch(each -> each.path("type").asText().equals(type)
+                                && each.path("status").asText().equals("True")
+                                && each.path("message").asText().contains(message)));
+    }
+}

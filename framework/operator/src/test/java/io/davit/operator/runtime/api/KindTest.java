@@ -1,0 +1,27 @@
+package io.davit.operator.runtime.api;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.fabric8.kubernetes.api.model.rbac.Role;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class KindTest {
+
+    private static final Kind<Role> ROLES = Kind.of(Role.class);
+
+    @Test
+    void escapesNamesInPaths() {
+        assertThat(ROLES.path("a?b", "system:a b?c#d%e+ü"))
+                .endsWith("/namespaces/a%3Fb/roles/system:a%20b%3Fc%23d%25e%2B%C3%BC");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", ".", "..", "a/status", "../b"})
+    void rejectsNamesThatWouldAddressSomethingElse(String name) {
+        assertThatThrownBy(() -> ROLES.path("default", name)).hasMessageContaining("is not a valid name");
+        assertThatThrownBy(() -> ROLES.path(name, "a")).hasMessageContaining("is not a valid name");
+    }
+}
