@@ -103,7 +103,8 @@
     <vertx-codegen.version>4.5.31</vertx-codegen.version>
 
     <error-prone.version>2.52.0</error-prone.version>
-    <error-prone.warnings>-XepDisableWarningsInGeneratedCode</error-prone.warnings>
+    <!-- Warnings fail no build and take half of the linter's time. -Derror-prone.warnings= shows them. -->
+    <error-prone.warnings>-XepDisableAllWarnings</error-prone.warnings>
     <nullaway.version>0.14.3</nullaway.version>
     <palantir-format.version>2.103.0</palantir-format.version>
     <guava.version>33.6.0-jre</guava.version>
@@ -275,6 +276,7 @@
       <id>e2e</id>
       <modules>
         <module>operators/distribution</module>
+        <module>operators/e2e</module>
       </modules>
       <properties>
         <distribution.phase>package</distribution.phase>
@@ -387,18 +389,6 @@
           </plugin>
         </plugins>
       </build>
-    </profile>
-    <!-- Nobody reads warnings there, and they take half of the linter's time. Errors count everywhere. -->
-    <profile>
-      <id>ci</id>
-      <activation>
-        <property>
-          <name>env.CI</name>
-        </property>
-      </activation>
-      <properties>
-        <error-prone.warnings>-XepDisableAllWarnings</error-prone.warnings>
-      </properties>
     </profile>
     <profile>
       <id>quality</id>

@@ -14,8 +14,6 @@
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
-    <!-- further repositories of installed packages, where a build is given some -->
-    <maven.repo.local.tail></maven.repo.local.tail>
   </properties>
 
   <dependencies>
@@ -167,27 +165,6 @@
             </configuration>
           </execution>
         </executions>
-      </plugin>
-      <!-- Projects outside the checkout, when all packages are built. -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-failsafe-plugin</artifactId>
-        <executions>
-          <execution>
-            <goals>
-              <goal>integration-test</goal>
-              <goal>verify</goal>
-            </goals>
-          </execution>
-        </executions>
-        <configuration>
-          <systemPropertyVariables>
-            <davit.version>${project.version}</davit.version>
-            <spring-boot.version>${spring-boot.version}</spring-boot.version>
-            <maven.repository>${settings.localRepository}</maven.repository>
-            <maven.repository.tail>${maven.repo.local.tail}</maven.repository.tail>
-          </systemPropertyVariables>
-        </configuration>
       </plugin>
     </plugins>
   </build>

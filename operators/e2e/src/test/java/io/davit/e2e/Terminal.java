@@ -1,4 +1,4 @@
-package io.davit.docs.projects;
+package io.davit.e2e;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -9,7 +9,7 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
 /** Runs commands one after the other; directory and variables stay, as in a terminal. */
-final class Terminal {
+public final class Terminal {
 
     private static final int MINUTES = 10;
 
@@ -22,34 +22,42 @@ final class Terminal {
     }
 
     /** Another one, in the same place. */
-    Terminal another() {
+    public Terminal another() {
         return new Terminal(directory, variables);
     }
 
-    Path directory() {
+    public Path directory() {
         return directory;
     }
 
-    String variable(String name) {
+    public String variable(String name) {
         return Objects.requireNonNull(variables.get(name));
     }
 
-    /** Runs it to its end, which must be a good one. */
-    void run(String command) throws IOException, InterruptedException {
+    /** Quotes a word for the shell. */
+    public static String quote(Object word) {
+        return "'" + word.toString().replace("'", "'\\''") + "'";
+    }
+
+    /** Runs a command, which must succeed, and returns its output. */
+    public String run(String command) throws IOException, InterruptedException {
         if (command.startsWith("cd ")) {
             directory = directory.resolve(command.substring("cd ".length())).normalize();
-        } else if (command.startsWith("export ")) {
+            return "";
+        }
+        if (command.startsWith("export ")) {
             String[] variable = command.substring("export ".length()).split("=", 2);
             variables.put(variable[0], variable[1]);
-        } else {
-            try (Started started = start(command)) {
-                started.awaitEnd(MINUTES, TimeUnit.MINUTES);
-            }
+            return "";
+        }
+        try (Started started = start(command)) {
+            started.awaitEnd(MINUTES, TimeUnit.MINUTES);
+            return Files.readString(started.output());
         }
     }
 
     /** Runs it until it is closed. */
-    Started start(String command) throws IOException {
+    public Started start(String command) throws IOException {
         Path output = Files.createTempFile("davit-", ".log");
         ProcessBuilder process = new ProcessBuilder("sh", "-c", command)
                 .directory(directory.toFile())

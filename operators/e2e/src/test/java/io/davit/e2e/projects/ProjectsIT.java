@@ -1,13 +1,15 @@
-package io.davit.docs.projects;
+package io.davit.e2e.projects;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.davit.e2e.Checkout;
+import io.davit.e2e.Guide;
+import io.davit.e2e.Started;
+import io.davit.e2e.Terminal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import org.junit.jupiter.api.BeforeAll;
@@ -22,9 +24,6 @@ import org.junit.jupiter.api.io.TempDir;
 @TestMethodOrder(OrderAnnotation.class)
 @Tag("e2e")
 class ProjectsIT {
-
-    private static final Path CHECKOUT = Path.of("..").toAbsolutePath().normalize();
-    private static final Path DAVIT = CHECKOUT.resolve("operators/davit/target/davit/davit.jar");
 
     private static final String OPERATOR = "src/main/java/com/example/webpages/WebPages.java";
     private static final String KIND = "src/main/java/com/example/webpages/WebPage.java";
@@ -43,35 +42,13 @@ class ProjectsIT {
 
     @BeforeAll
     static void prepare() throws IOException {
-        Path packages = temp.resolve("packages");
-        new BuiltPackages(CHECKOUT, System.getProperty("davit.version")).installIn(packages);
-        Path checkout = Files.createDirectory(temp.resolve("checkout"));
-        Path davit = checkout.resolve("davit");
-        Files.writeString(davit, "#!/bin/sh\nexec \"$JAVA_HOME/bin/java\" -jar '" + DAVIT + "' \"$@\"\n");
-        assertThat(davit.toFile().setExecutable(true)).isTrue();
-        terminal = new Terminal(checkout, variables(packages));
-    }
-
-    /** Maven finds the packages, and nothing names a cluster. */
-    private static Map<String, String> variables(Path packages) {
-        Map<String, String> variables = new HashMap<>(System.getenv());
-        variables.keySet().removeIf(name -> name.matches("(KUBE|DAVIT|SPRING|MAVEN).*"));
-        variables.put("JAVA_HOME", System.getProperty("java.home"));
-        variables.put(
-                "MAVEN_ARGS",
-                "-Dmaven.repo.local=%s -Dmaven.repo.local.tail=%s,%s -Ddavit.version=%s"
-                        .formatted(
-                                System.getProperty("maven.repository"),
-                                packages,
-                                System.getProperty("maven.repository.tail"),
-                                BuiltPackages.VERSION));
-        return variables;
+        terminal = Checkout.authorsTerminal(temp);
     }
 
     @Test
     @Order(1)
     void theGuideLeadsToARunningOperator() throws Exception {
-        List<String> commands = Guide.commands(CHECKOUT.resolve("src-docs/guide/first-operator.md"));
+        List<String> commands = Guide.page("first-operator.md").commands();
         int run = commands.indexOf(RUN);
         assertThat(commands.getFirst()).as("prepare() stands in for it").endsWith("-DskipTests install");
         runAll(commands.subList(1, run));
@@ -100,7 +77,7 @@ class ProjectsIT {
     @Test
     @Order(2)
     void theGuideLeadsToANewFieldWithTests() throws Exception {
-        List<String> code = Guide.code(CHECKOUT.resolve("src-docs/guide/first-test.md"));
+        List<String> code = Guide.page("first-test.md").code();
         assertThat(code).as("each block is used below").hasSize(4);
 
         edit(KIND, "import jakarta", code.get(0) + "import jakarta");
@@ -114,7 +91,7 @@ class ProjectsIT {
     @Test
     @Order(3)
     void theGuideLeadsToAnInstalledChart() throws Exception {
-        List<String> commands = Guide.commands(CHECKOUT.resolve("src-docs/guide/first-chart.md"));
+        List<String> commands = Guide.page("first-chart.md").commands();
         int up = commands.indexOf("./davit up");
         int run = commands.indexOf(RUN);
 
@@ -186,7 +163,7 @@ class ProjectsIT {
     @Order(6)
     void springBootIsNotNeeded() throws Exception {
         try (Started _ = up("three")) {
-            terminal.run("cp -r '" + CHECKOUT.resolve("src-docs/src/test/projects") + "' ..");
+            terminal.run("cp -r " + Terminal.quote(Path.of("src/test/projects").toAbsolutePath()) + " ..");
             terminal.run("./mvnw -f ../projects test");
         }
     }

@@ -1,4 +1,4 @@
-package io.davit.docs.projects;
+package io.davit.e2e;
 
 import java.io.IOException;
 import java.nio.file.FileSystem;

@@ -1,5 +1,5 @@
 /** Projects outside the checkout: built, tested and run by processes of their own, as users do. */
 @NullMarked
-package io.davit.docs.projects;
+package io.davit.e2e.projects;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package io.davit.docs.projects;
+package io.davit.e2e;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  *
  * @param output the file of what it writes
  */
-record Started(String command, Process process, Path output) implements AutoCloseable {
+public record Started(String command, Process process, Path output) implements AutoCloseable {
 
     private static final int LAST_LINES = 60;
     private static final int MINUTES = 3;
@@ -25,7 +25,7 @@ record Started(String command, Process process, Path output) implements AutoClos
     }
 
     /** Waits until it writes a line that begins like this. */
-    String awaitLine(String beginning) throws IOException, InterruptedException {
+    public String awaitLine(String beginning) throws IOException, InterruptedException {
         long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(MINUTES);
         while (true) {
             boolean over = !process.isAlive() || System.nanoTime() > end;

@@ -1,5 +1,6 @@
-package io.davit.docs.projects;
+package io.davit.e2e.projects;
 
+import io.davit.e2e.Terminal;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Service;

@@ -1,0 +1,221 @@
+package io.davit.e2e.kubernetes;
+
+import static io.davit.e2e.Terminal.quote;
+import static io.davit.e2e.kubernetes.Node.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.davit.e2e.Guide;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestInstance.Lifecycle;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * What the bundled operators must do on a real node, with the built images and the charts' default values, RBAC and memory limits. Every test also fails on
+ * {@link Incidents}. The tests share one cluster: etcd's changes are recorded while the others run.
+ */
+@Tag("e2e")
+@TestInstance(Lifecycle.PER_CLASS)
+@TestMethodOrder(OrderAnnotation.class)
+abstract class BundledOperatorsContract {
+
+    private static final List<String> IMAGES =
+            List.of("davit-backup", "davit-etcd-snapshot", "davit-hpa", "davit-admission-webhooks");
+
+    Node node;
+    private Incidents incidents;
+    private ObjectStore store;
+
+    abstract String kubernetesVersion();
+
+    /** Installs all four operators. */
+    abstract void install() throws IOException, InterruptedException;
+
+    /** Upgrades the webhook service's release with more values of its chart. */
+    abstract void configurePolicies(String values) throws IOException, InterruptedException;
+
+    /** As {@code NAMESPACE:NAME}. */
+    abstract String backupServiceAccount();
+
+    abstract int volumeMegabytes();
+
+    @BeforeAll
+    void startAndInstall(@TempDir Path directory) throws Exception {
+        node = new Node(directory);
+        incidents = new Incidents(node);
+        node.start(kubernetesVersion());
+        for (String image : IMAGES) {
+            node.importImage(image);
+        }
+        install();
+        node.run("kubectl wait deployments --all --all-namespaces --for condition=Available --timeout 5m");
+        store = ObjectStore.start(node);
+    }
+
+    @AfterEach
+    void raisedNoAlarm() throws Exception {
+        assertThat(incidents.collect()).isEmpty();
+    }
+
+    @AfterAll
+    void stop() throws Exception {
+        node.stop();
+    }
+
+    @Test
+    @Order(10)
+    void takesAVerifiedSnapshotOfEtcd() throws Exception {
+        Guide guide = Guide.page("etcd-snapshots.md");
+        node.run("""
+                cd %s
+                cp healthcheck-client.crt tls.crt
+                cp healthcheck-client.key tls.key
+                %s
+                """.formatted(
+                        quote(node.directory().resolve("pki/etcd")), guide.command("secret generic etcd-client")));
+        node.apply(guide.yaml("kind: EtcdSnapshotSchedule")
+                .replaceFirst("endpoints: .*", "endpoints: ['https://" + Node.ADDRESS + ":2379']"));
+
+        eventually(() -> assertThat(node.get("etcdsnapshots").path("items")).isNotEmpty());
+        String snapshot = node.get("etcdsnapshots").at("/items/0/metadata/name").asString();
+        node.awaitCondition("etcdsnapshot/" + snapshot, "Verified");
+        node.awaitCondition("etcdsnapshotschedule/main", "ChangesKept");
+    }
+
+    @Test
+    @Order(20)
+    void restoresADeletedNamespaceWithTheDataOfItsVolume() throws Exception {
+        Guide guide = Guide.page("backup.md");
+        Shop shop = new Shop(node);
+        shop.deploy(volumeMegabytes());
+        String before = shop.state();
+        node.run("kubectl create rolebinding davit-edit --clusterrole=edit -n shop --serviceaccount="
+                + backupServiceAccount());
+        node.apply(atOffsite(guide.yaml("kind: Backup\n"))
+                .replaceFirst(
+                        "source: shop.*",
+                        "sources: [{namespaces: [shop]}, {volume: {namespace: shop, claimName: uploads}}]"));
+        runBackup("nightly");
+
+        shop.destroy();
+        node.run("kubectl create clusterrolebinding restore --clusterrole=cluster-admin --serviceaccount="
+                + backupServiceAccount());
+        try {
+            node.apply(atOffsite(guide.yaml("kind: Restore")));
+            node.awaitCondition("restore/shop-again", "Ready");
+        } finally {
+            node.run("kubectl delete clusterrolebinding restore");
+        }
+
+        assertThat(shop.state()).isEqualTo(before).contains("/uploads/photos/raw");
+    }
+
+    @Test
+    @Order(30)
+    void theCommandLineRestoresIntoAnotherNamespace() throws Exception {
+        node.apply(atOffsite(Guide.page("backup.md").yaml("kind: Backup\n").replace("nightly", "objects")));
+        runBackup("objects");
+
+        store.davit("backup restore objects --map shop=shop-copy --kubeconfig \"$KUBECONFIG\"");
+
+        assertThat(node.get("secret/login --namespace shop-copy").path("data"))
+                .isEqualTo(node.get("secret/login --namespace shop").path("data"));
+        node.run("kubectl delete namespace shop-copy --wait=false");
+    }
+
+    @Test
+    @Order(50)
+    void verifiesABackupOfTheWholeCluster() throws Exception {
+        node.apply(atOffsite("""
+                apiVersion: davit.io/v1
+                kind: Backup
+                metadata: {name: cluster}
+                spec:
+                  sources: [{cluster: true}]
+                """));
+
+        runBackup("cluster");
+    }
+
+    @Test
+    @Order(60)
+    void restoresEtcdWithTheChangesAfterItsSnapshot() throws Exception {
+        node.run("kubectl create configmap marker");
+        long revision =
+                node.get("configmap/marker").at("/metadata/resourceVersion").asLong();
+        eventually(() -> assertThat(node.get("etcdsnapshotschedule/main")
+                        .at("/status/restorableRevision")
+                        .asLong(0))
+                .isGreaterThanOrEqualTo(revision));
+
+        store.davit("etcd restore --data-dir restored");
+
+        try (var _ = node.spawn(
+                "etcd --data-dir %s --listen-client-urls %2$s --advertise-client-urls %2$s --listen-peer-urls http://127.0.0.1:22380"
+                        .formatted(quote(node.directory().resolve("restored")), "http://127.0.0.1:22379"))) {
+            eventually(() -> assertThat(node.run(
+                            "etcdctl --endpoints 127.0.0.1:22379 get --keys-only /registry/configmaps/default/marker"))
+                    .contains("/registry/configmaps/default/marker"));
+        }
+    }
+
+    @Test
+    @Order(70)
+    void warnsByDefaultAndDeniesWhenConfigured() throws Exception {
+        String createPod =
+                "kubectl run intruder --image nginx --overrides '{\"spec\": {\"hostNetwork\": true}}' --dry-run=server";
+        assertThat(node.run(createPod)).contains("Warning:", "(image-tags)", "(host-access)");
+
+        configurePolicies(Guide.page("webhook-service.md").yaml("host-access: Deny"));
+
+        eventually(() -> assertThat(node.run("! " + createPod)).contains("denied the request", "host-access"));
+    }
+
+    @Test
+    @Order(80)
+    void everyOperatorServesMetrics() throws Exception {
+        List<JsonNode> operators = node.get("pods --all-namespaces")
+                .path("items")
+                .valueStream()
+                .filter(pod -> pod.at("/spec/containers/0/image").asString().startsWith(Node.REGISTRY))
+                .filter(pod -> !pod.path("metadata").has("deletionTimestamp"))
+                .filter(pod -> !pod.at("/metadata/name").asString().contains("watchdog"))
+                .toList();
+
+        assertThat(operators)
+                .hasSizeGreaterThanOrEqualTo(IMAGES.size())
+                .allSatisfy(pod -> assertThat(node.run("curl --silent --show-error http://%s:8081/actuator/prometheus"
+                                .formatted(pod.at("/status/podIP").asString())))
+                        .contains("jvm_memory_used_bytes"));
+    }
+
+    @Test
+    @Order(90)
+    void leavesNoUnhealthyAutoscaler() throws Exception {
+        assertThat(node.get("horizontalpodautoscalers --all-namespaces").toString())
+                .doesNotContain("\"reason\":\"Failed");
+    }
+
+    void runBackup(String name) throws IOException, InterruptedException {
+        node.apply(
+                "{apiVersion: davit.io/v1, kind: BackupRun, metadata: {name: %1$s-1}, spec: {backupRef: {name: %1$s}}}"
+                        .formatted(name));
+        node.awaitCondition("backuprun/" + name + "-1", "Verified");
+    }
+
+    /** The chart's operator has no directory, so each Backup and Restore names a location. The spec must come last. */
+    static String atOffsite(String manifest) {
+        return manifest + "  locationRef: {name: offsite}\n";
+    }
+}

@@ -1,0 +1,123 @@
+package io.davit.e2e.kubernetes;
+
+import static io.davit.e2e.Terminal.quote;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.davit.e2e.Checkout;
+import io.davit.e2e.Started;
+import io.davit.e2e.Terminal;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.awaitility.core.ThrowingRunnable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** A real Kubernetes cluster of one node. It has its own network namespace, so clients run on the node. */
+final class Node {
+
+    static final String ADDRESS = "192.0.2.1";
+
+    /** The guide's example registry. Images are imported under this name, so that its commands run unchanged. */
+    static final String REGISTRY = "registry.example.com/davit";
+
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
+
+    private final Terminal terminal = Checkout.terminal();
+    private final Path directory;
+
+    /** @param directory for everything that the node stores; its path must be short enough for sockets */
+    Node(Path directory) {
+        this.directory = directory;
+    }
+
+    /** @param version a minor version, such as 1.34 */
+    void start(String version) throws IOException, InterruptedException {
+        terminal.run("export KUBERNETES_VERSION=" + version);
+        terminal.run(cluster("up"));
+    }
+
+    void stop() throws IOException, InterruptedException {
+        terminal.run(cluster("down"));
+    }
+
+    Path directory() {
+        return directory;
+    }
+
+    /** Imports one of the built images. */
+    void importImage(String name) throws IOException, InterruptedException {
+        String image = name + ":" + Checkout.VERSION;
+        importArchive(Checkout.artifact(name, "tar"));
+        run("ctr -a %s -n k8s.io images tag docker.io/library/%s %s/%s"
+                .formatted(quote(directory.resolve("containerd/containerd.sock")), image, REGISTRY, image));
+    }
+
+    void importArchive(String quotedFile) throws IOException, InterruptedException {
+        terminal.run(cluster("load") + " " + quotedFile);
+    }
+
+    /** Runs a shell command on the node, in the checkout. It must succeed; returns its output. */
+    String run(String command) throws IOException, InterruptedException {
+        return terminal.run(onNode(command));
+    }
+
+    /** Runs a shell command on the node until it is closed. */
+    Started spawn(String command) throws IOException {
+        return terminal.start(onNode(command));
+    }
+
+    /** Applies manifests; those without a namespace go to {@code default}. */
+    String apply(String manifests) throws IOException, InterruptedException {
+        return run("kubectl apply -f " + file(manifests));
+    }
+
+    /** Writes a temporary file, and returns its quoted path. */
+    String file(String content) throws IOException {
+        return quote(Files.writeString(Files.createTempFile(directory, "input", ".yaml"), content));
+    }
+
+    /** The result of {@code kubectl get}. */
+    JsonNode get(String arguments) throws IOException, InterruptedException {
+        return JsonMapper.shared().readTree(run("kubectl get -o json " + arguments));
+    }
+
+    /** Waits until a condition of the object is true, and returns its status. Fails at once if it is stalled. */
+    JsonNode awaitCondition(String object, String type) throws IOException, InterruptedException {
+        eventually(() -> {
+            JsonNode status = get(object).path("status");
+            if (isTrue(status, "Stalled")) {
+                throw new IllegalStateException(object + " is stalled: " + status);
+            }
+            assertThat(isTrue(status, type))
+                    .as("%s of %s: %s", type, object, status)
+                    .isTrue();
+        });
+        return get(object).path("status");
+    }
+
+    static void eventually(ThrowingRunnable assertion) {
+        await().atMost(TIMEOUT)
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofSeconds(2))
+                .pollInSameThread()
+                .untilAsserted(assertion);
+    }
+
+    private static boolean isTrue(JsonNode status, String type) {
+        return status.path("conditions")
+                .valueStream()
+                .anyMatch(condition -> condition.path("type").asString().equals(type)
+                        && condition.path("status").asString().equals("True"));
+    }
+
+    private String onNode(String command) {
+        return cluster("run") + " sh -ec " + quote(command);
+    }
+
+    private String cluster(String verb) {
+        return Checkout.script("cluster") + " " + verb + " " + quote(directory);
+    }
+}

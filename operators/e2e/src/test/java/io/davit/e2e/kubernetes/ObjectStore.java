@@ -1,0 +1,63 @@
+package io.davit.e2e.kubernetes;
+
+import static io.davit.e2e.Terminal.quote;
+
+import io.davit.e2e.Checkout;
+import io.davit.e2e.Guide;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** A real S3 server on the node, and the guide's BackupLocation {@code offsite} in it. */
+final class ObjectStore {
+
+    private static final String ENDPOINT = "http://" + Node.ADDRESS + ":7070";
+    private static final String ACCESS_KEY = "example";
+    private static final String SECRET_KEY = "example-secret";
+
+    private final Node node;
+
+    private ObjectStore(Node node) {
+        this.node = node;
+    }
+
+    /** The server stops with the node. */
+    static ObjectStore start(Node node) throws IOException, InterruptedException {
+        Path buckets = node.directory().resolve("buckets");
+        Files.createDirectories(buckets.resolve("backups"));
+        node.run("""
+                command -v versitygw
+                ROOT_ACCESS_KEY=%s ROOT_SECRET_KEY=%s setsid --fork versitygw --port %s:7070 --quiet posix %s >%s 2>&1
+                curl --silent --retry 30 --retry-connrefused --retry-delay 1 %s
+                """.formatted(
+                        ACCESS_KEY,
+                        SECRET_KEY,
+                        Node.ADDRESS,
+                        quote(buckets),
+                        quote(node.directory().resolve("s3.log")),
+                        ENDPOINT));
+        node.run(
+                "kubectl create secret generic s3-login --from-literal accessKeyId=%s --from-literal secretAccessKey=%s"
+                        .formatted(ACCESS_KEY, SECRET_KEY));
+        node.apply(Guide.page("backup.md").yaml("kind: BackupLocation").replace("https://s3.example.com", ENDPOINT));
+        node.awaitCondition("backuplocation/offsite", "Ready");
+        return new ObjectStore(node);
+    }
+
+    /** Runs a {@code davit} command that reads the location directly, with the key saved as the guide describes. */
+    String davit(String arguments) throws IOException, InterruptedException {
+        return node.run("""
+                cd %s
+                %s
+                export AWS_ACCESS_KEY_ID=%s AWS_SECRET_ACCESS_KEY=%s AWS_EC2_METADATA_DISABLED=true
+                %s %s --location s3://backups/clusters/west --endpoint %s --key-file backup.key
+                """.formatted(
+                        quote(node.directory()),
+                        Guide.page("backup.md").command("> backup.key"),
+                        ACCESS_KEY,
+                        SECRET_KEY,
+                        Checkout.DAVIT,
+                        arguments,
+                        ENDPOINT));
+    }
+}

@@ -1,0 +1,88 @@
+package io.davit.e2e.kubernetes;
+
+import static io.davit.e2e.Terminal.quote;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** The application that the guide backs up: the namespace {@code shop}, with a Deployment that mounts the PVC {@code uploads}. */
+record Shop(Node node) {
+
+    private static final String MANIFESTS = """
+            {apiVersion: v1, kind: Namespace, metadata: {name: shop}}
+            ---
+            {apiVersion: v1, kind: Secret, metadata: {name: login, namespace: shop}, stringData: {password: example}}
+            ---
+            apiVersion: v1
+            kind: Service
+            metadata: {name: web, namespace: shop}
+            spec: {selector: {app: web}, ports: [{port: 80}]}
+            ---
+            apiVersion: v1
+            kind: PersistentVolumeClaim
+            metadata: {name: uploads, namespace: shop}
+            spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+            ---
+            apiVersion: apps/v1
+            kind: Deployment
+            metadata: {name: web, namespace: shop}
+            spec:
+              selector: {matchLabels: {app: web}}
+              template:
+                metadata: {labels: {app: web}}
+                spec:
+                  terminationGracePeriodSeconds: 0
+                  topologySpreadConstraints:
+                  - maxSkew: 1
+                    topologyKey: kubernetes.io/hostname
+                    whenUnsatisfiable: ScheduleAnyway
+                    labelSelector: {matchLabels: {app: web}}
+                    matchLabelKeys: [pod-template-hash]
+                  volumes: [{name: uploads, persistentVolumeClaim: {claimName: uploads}}]
+                  containers:
+                  - name: web
+                    image: nginx:1.29
+                    env: [{name: PASSWORD, valueFrom: {secretKeyRef: {name: login, key: password}}}]
+                    volumeMounts: [{name: uploads, mountPath: /uploads}]
+            """;
+
+    /** Deploys it, and fills its volume with data that does not compress. */
+    void deploy(int megabytes) throws IOException, InterruptedException {
+        provisionVolume("uploads-1");
+        node.apply(MANIFESTS);
+        exec("mkdir /uploads/photos && echo hello >/uploads/note && head -c %d /dev/urandom >/uploads/photos/raw"
+                .formatted(megabytes * 1_000_000L));
+    }
+
+    /** The password and the files' checksums, as its pod sees them. */
+    String state() throws IOException, InterruptedException {
+        return exec("echo $PASSWORD && find /uploads -type f -exec md5sum {} + | sort");
+    }
+
+    /** Deletes the namespace and the volume's data, and leaves an empty volume for the next PVC. */
+    void destroy() throws IOException, InterruptedException {
+        node.run("kubectl delete namespace shop && kubectl delete persistentvolume uploads-1 && rm -r "
+                + quote(node.directory().resolve("uploads-1")));
+        provisionVolume("uploads-2");
+    }
+
+    private String exec(String script) throws IOException, InterruptedException {
+        node.run("kubectl --namespace shop rollout status deployment/web --timeout 3m");
+        return node.run("kubectl --namespace shop exec deployment/web -- sh -c " + quote(script));
+    }
+
+    private void provisionVolume(String name) throws IOException, InterruptedException {
+        Path data = Files.createDirectory(node.directory().resolve(name));
+        node.apply("""
+                apiVersion: v1
+                kind: PersistentVolume
+                metadata: {name: %s}
+                spec:
+                  capacity: {storage: 1Gi}
+                  accessModes: [ReadWriteOnce]
+                  local: {path: %s}
+                  nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [{key: kubernetes.io/hostname, operator: Exists}]}]}}
+                """.formatted(name, data));
+    }
+}

@@ -1,0 +1,100 @@
+package io.davit.e2e.kubernetes;
+
+import static io.davit.e2e.Terminal.quote;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.davit.e2e.Checkout;
+import io.davit.e2e.Guide;
+import io.davit.e2e.Terminal;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The packaged chart of all operators on the newest tested Kubernetes, with enough data to fill an operator's heap if it were not streamed. */
+class UmbrellaChartIT extends BundledOperatorsContract {
+
+    private static final String CHART = Checkout.artifact("davit-operators", "tgz");
+
+    @Override
+    String kubernetesVersion() {
+        return System.getProperty("kubernetes.newest");
+    }
+
+    @Override
+    void install() throws IOException, InterruptedException {
+        node.run(Guide.page("install.md")
+                .command("helm install davit charts/operators")
+                .replace("charts/operators", CHART));
+    }
+
+    @Override
+    void configurePolicies(String values) throws IOException, InterruptedException {
+        node.run("helm upgrade davit %s --namespace davit --reuse-values --wait --values %s"
+                .formatted(CHART, node.file("admission-webhooks:\n" + values.indent(2))));
+    }
+
+    @Override
+    String backupServiceAccount() {
+        return "davit:davit-backup";
+    }
+
+    @Override
+    int volumeMegabytes() {
+        return 200;
+    }
+
+    /** These are also 150 MB of changes for the etcd operator to record. */
+    @Test
+    @Order(40)
+    void backsUp150MegabytesOfSecrets() throws Exception {
+        node.run("kubectl create namespace releases");
+        Random random = new Random(1);
+        for (int batch = 0; batch < 10; batch++) {
+            String secrets = IntStream.range(batch * 100, (batch + 1) * 100)
+                    .mapToObj(number -> secret(number, random))
+                    .collect(Collectors.joining("\n"));
+            node.run("kubectl create --validate=false --namespace releases -f " + node.file(secrets));
+        }
+        node.apply(atOffsite(Guide.page("backup.md")
+                .yaml("kind: Backup\n")
+                .replace("nightly", "releases")
+                .replace("source: shop", "source: releases")));
+
+        runBackup("releases");
+
+        node.run("kubectl delete namespace releases");
+    }
+
+    private static String secret(int number, Random random) {
+        byte[] release = new byte[150_000];
+        random.nextBytes(release);
+        return """
+                {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "release-%d"}, "data": {"release": "%s"}}""".formatted(number, Base64.getEncoder().encodeToString(release));
+    }
+
+    @Test
+    @Order(100)
+    void runsTheOperatorOfANewProject(@TempDir Path temp) throws Exception {
+        Terminal author = Checkout.authorsTerminal(temp);
+        author.run("./davit new ../web-pages");
+        author.run("cd ../web-pages");
+        // The project's default base image would have to be pulled.
+        author.run("./mvnw package jib:buildTar -DskipTests -Djib.from.image=tar://"
+                + Checkout.artifact("davit-base", "tar"));
+        node.importArchive(quote(author.directory().resolve("target/jib-image.tar")));
+        String inProject = "cd " + quote(author.directory()) + "\n";
+        Guide guide = Guide.page("first-chart.md");
+
+        node.run(inProject + guide.command("helm install"));
+        node.run(inProject + guide.command("kubectl apply"));
+        node.run(guide.command("kubectl wait"));
+
+        assertThat(node.run(guide.command("kubectl exec"))).contains("<h1>Ahoy</h1>");
+    }
+}
