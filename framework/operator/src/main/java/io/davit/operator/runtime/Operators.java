@@ -1,5 +1,6 @@
 package io.davit.operator.runtime;
 
+import io.davit.operator.runtime.api.Causes;
 import io.davit.operator.runtime.cluster.OperatorCluster;
 import io.davit.operator.runtime.explain.Explanation;
 import io.davit.operator.runtime.schedule.OperatorClock;
@@ -70,6 +71,11 @@ public final class Operators implements SmartLifecycle {
         return active;
     }
 
+    /** Whether the application has no operators, controllers or reconcilers. */
+    public boolean isEmpty() {
+        return clusters.isEmpty();
+    }
+
     /** Whether the operators of every cluster have started: their caches are filled. */
     public boolean isStarted() {
         synchronized (running) {
@@ -118,8 +124,9 @@ public final class Operators implements SmartLifecycle {
                     stay();
                     return;
                 }
-            } catch (RuntimeException e) {
-                String message = String.valueOf(e.getMessage());
+            } catch (RuntimeException | LinkageError e) {
+                Causes.outOfMemory(e).ifPresent(Causes::report);
+                String message = Causes.describe(e);
                 if (active && !message.equals(problems.put(name, message))) {
                     LOG.warn("Operators wait{}: {}", clusters.size() > 1 ? " for cluster " + name : "", message);
                     LOG.debug("Operators wait", e);

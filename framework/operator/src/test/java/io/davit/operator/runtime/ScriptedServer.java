@@ -18,6 +18,8 @@ import io.vertx.core.net.PemKeyCertOptions;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
@@ -30,6 +32,12 @@ public final class ScriptedServer implements AutoCloseable {
 
     /** The queries of all watches so far. */
     public final List<String> watches = new CopyOnWriteArrayList<>();
+
+    /** When each request arrived, in {@link System#nanoTime()}. */
+    public final List<Long> requests = new CopyOnWriteArrayList<>();
+
+    /** The next requests get the response 429, each with one of these as its {@code Retry-After}. */
+    public final Queue<String> retryAfter = new ConcurrentLinkedQueue<>();
 
     private final List<HttpConnection> connections = new CopyOnWriteArrayList<>();
     private final List<HttpServerResponse> open = new CopyOnWriteArrayList<>();
@@ -69,7 +77,14 @@ public final class ScriptedServer implements AutoCloseable {
     }
 
     private void answer(HttpServerRequest request) {
-        if (request.path().equals("/version")) {
+        requests.add(System.nanoTime());
+        String delay = retryAfter.poll();
+        if (delay != null) {
+            request.response()
+                    .setStatusCode(429)
+                    .putHeader("Retry-After", delay)
+                    .end();
+        } else if (request.path().equals("/version")) {
             request.response().end("{}");
         } else if ("true".equals(request.getParam("watch"))) {
             watches.add(request.query());

@@ -109,7 +109,11 @@ record Requests(KubernetesClient client, ObjectMapper json, Duration timeout) {
             throw new KubernetesClientException(method + " " + path + " was interrupted", e);
         } catch (ExecutionException e) {
             Throwable cause = e.getCause() == null ? e : e.getCause();
-            throw new KubernetesClientException(method + " " + path + " failed: " + cause.getMessage(), cause);
+            if (cause instanceof KubernetesClientException rejected && rejected.getCode() > 0) {
+                throw rejected;
+            }
+            Causes.outOfMemory(cause).ifPresent(Causes::report);
+            throw new KubernetesClientException(method + " " + path + " failed: " + Causes.describe(cause), cause);
         } catch (TimeoutException e) {
             throw new KubernetesClientException(method + " " + path + " had no answer in " + timeout, e);
         } finally {

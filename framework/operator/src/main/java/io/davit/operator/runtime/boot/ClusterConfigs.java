@@ -1,8 +1,10 @@
 package io.davit.operator.runtime.boot;
 
+import io.fabric8.kubernetes.api.model.NamedContext;
 import io.fabric8.kubernetes.client.Config;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +26,7 @@ final class ClusterConfigs {
                     "There is no cluster for the application's operators: no kubeconfig was found, and this is no pod.",
                     "Set KUBECONFIG or davit.operator.kubeconfig, or add the dependency io.davit:davit-development, which runs an API server inside the application.");
         }
-        return Config.autoConfigure(context);
+        return inContext(Config.autoConfigure(context), context, "The kubeconfig");
     }
 
     static Config from(Path kubeconfig, @Nullable String context) {
@@ -33,11 +35,20 @@ final class ClusterConfigs {
                     "The kubeconfig %s cannot be read.".formatted(kubeconfig.toAbsolutePath()),
                     "Correct davit.operator.kubeconfig, or the file's permissions.");
         }
-        Config config = Config.fromKubeconfig(context, kubeconfig.toFile());
-        if (context != null && config.getCurrentContext() == null) {
+        return inContext(Config.fromKubeconfig(context, kubeconfig.toFile()), context, "The kubeconfig " + kubeconfig);
+    }
+
+    /** fabric8 falls back to the current context, or to the pod's service account, when it does not find the one that was asked for. */
+    private static Config inContext(Config config, @Nullable String context, String source) {
+        NamedContext chosen = config.getCurrentContext();
+        if (context != null && !context.isEmpty() && (chosen == null || !context.equals(chosen.getName()))) {
+            List<String> known =
+                    config.getContexts().stream().map(NamedContext::getName).toList();
             throw new StartFailure(
-                    "The kubeconfig %s has no context '%s'.".formatted(kubeconfig, context),
-                    "Choose one of: kubectl config get-contexts --kubeconfig " + kubeconfig);
+                    "%s has no context '%s'.".formatted(source, context),
+                    known.isEmpty()
+                            ? "Name a kubeconfig that has this context, or remove the context property."
+                            : "Choose one of: " + String.join(", ", known));
         }
         return config;
     }

@@ -11,6 +11,7 @@ import io.davit.operator.runtime.metrics.Telemetry;
 import io.davit.operator.runtime.schedule.OperatorClock;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -58,6 +59,9 @@ record ClusterFactory(
                         .formatted(config.getMasterUrl(), String.join(", ", missing)));
             }
             return new OperatorCluster(name, client, json, settings(client), clock, reports, beans);
+        } catch (KubernetesClientException e) {
+            client.close();
+            throw new IllegalStateException("a request to %s failed".formatted(config.getMasterUrl()), e);
         } catch (RuntimeException e) {
             client.close();
             throw e;

@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
@@ -93,6 +94,12 @@ public final class OperatorAutoConfiguration {
     @Bean
     OperatorClock operatorClock() {
         return new OperatorClock(Clock.systemUTC());
+    }
+
+    @Bean
+    ExitOnOutOfMemory exitOnOutOfMemory(OperatorProperties properties, Operators operators) {
+        return new ExitOnOutOfMemory(Objects.requireNonNullElse(
+                properties.exitOnOutOfMemory(), !operators.isEmpty() && ExitOnOutOfMemory.ownsProcess()));
     }
 
     @Bean

@@ -20,6 +20,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param cacheSyncTimeout How long a watch may take to deliver all objects at the start.
  * @param requestTimeout How long a request to the API server may take.
  * @param shutdownTimeout How long running reconciles may take to finish when the application stops.
+ * @param exitOnOutOfMemory Whether the process exits after an OutOfMemoryError. By default when the application has operators and is started by its main method, not by a test or a servlet container.
  * @param retry Pauses between tries of what failed.
  * @param leaderElection Election of the replica that acts.
  */
@@ -34,6 +35,7 @@ public record OperatorProperties(
         @DefaultValue("2m") Duration cacheSyncTimeout,
         @DefaultValue("30s") Duration requestTimeout,
         @DefaultValue("20s") Duration shutdownTimeout,
+        @Nullable Boolean exitOnOutOfMemory,
         @DefaultValue Retry retry,
         @DefaultValue LeaderElection leaderElection) {
 

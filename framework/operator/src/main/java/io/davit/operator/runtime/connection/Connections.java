@@ -27,7 +27,20 @@ public final class Connections {
         return new KubernetesClientBuilder()
                 .withConfig(config)
                 .withKubernetesSerialization(json.serialization())
-                .withHttpClientFactory(http);
+                .withHttpClientFactory(new WithRetryAfter(http));
+    }
+
+    /** A factory, because callers replace the builder's one consumer with their own. */
+    private record WithRetryAfter(HttpClient.Factory http) implements HttpClient.Factory {
+        @Override
+        public HttpClient.Builder newBuilder() {
+            return http.newBuilder().addOrReplaceInterceptor(RetryAfter.NAME, new RetryAfter());
+        }
+
+        @Override
+        public HttpClient.Builder newBuilder(Config config) {
+            return http.newBuilder(config).addOrReplaceInterceptor(RetryAfter.NAME, new RetryAfter());
+        }
     }
 
     /** The application's own HTTP client, or else one that speaks HTTP/2 where it can. */

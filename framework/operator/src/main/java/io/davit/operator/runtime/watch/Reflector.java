@@ -1,6 +1,7 @@
 package io.davit.operator.runtime.watch;
 
 import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.runtime.api.Causes;
 import io.davit.operator.runtime.api.Listing;
 import io.davit.operator.runtime.api.Unreadable;
 import io.davit.operator.runtime.api.WatchStream;
@@ -157,7 +158,8 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
                 if (needsRelist(e, code)) {
                     revision = "";
                 }
-                String reason = Objects.requireNonNullElse(e.getMessage(), e.toString());
+                Causes.outOfMemory(e).ifPresent(Causes::report);
+                String reason = Causes.describe(e);
                 // An old revision expires with each compaction and each change of a definition. That of a new list must
                 // not.
                 if (code != GONE || !resumes) {
@@ -169,7 +171,7 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
                 problem = "the watch failed with an error";
                 revision = "";
                 failures++;
-                Thread.currentThread().getUncaughtExceptionHandler().uncaughtException(Thread.currentThread(), e);
+                Causes.report(e);
             }
         }
     }

@@ -1,15 +1,24 @@
 package io.davit.operator.runtime.boot;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.davit.operator.Desired;
 import io.davit.operator.Operator;
+import io.davit.operator.runtime.Operators;
+import io.davit.operator.runtime.ScriptedServer;
+import io.davit.operator.runtime.TestServer;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Secret;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
@@ -56,6 +65,51 @@ class StartTest {
             assertThat(analysis.getDescription()).isEqualTo("The kubeconfig /no/such/file cannot be read.");
             assertThat(analysis.getAction()).startsWith("Correct davit.operator.kubeconfig");
         });
+    }
+
+    @Test
+    void anUnknownContextIsNotReplacedByTheCurrentOne(@TempDir Path folder) throws IOException {
+        Path kubeconfig = kubeconfig(folder, 1);
+
+        assertThat(ClusterConfigs.from(kubeconfig, "production").getMasterUrl()).contains("127.0.0.1");
+        assertThatThrownBy(() -> ClusterConfigs.from(kubeconfig, "stagign"))
+                .isInstanceOf(StartFailure.class)
+                .hasMessageEndingWith("has no context 'stagign'.");
+    }
+
+    @Test
+    void aFailedStartNamesTheServerAndTheCause(@TempDir Path folder) throws Exception {
+        try (ScriptedServer untrusted = new ScriptedServer(1);
+                ConfigurableApplicationContext application = new SpringApplicationBuilder(
+                                Application.class, Twins.class)
+                        .web(WebApplicationType.NONE)
+                        .properties("davit.operator.kubeconfig="
+                                + kubeconfig(
+                                        folder,
+                                        URI.create(untrusted.config().getMasterUrl())
+                                                .getPort()))
+                        .run()) {
+            Operators operators = application.getBean(Operators.class);
+            TestServer.await("the failure", () -> operators.problem().isPresent());
+
+            assertThat(operators.problem().orElseThrow())
+                    .contains("https://127.0.0.1:", "certification path")
+                    .doesNotContain("null");
+            assertThat(Thread.getDefaultUncaughtExceptionHandler() instanceof ExitOnOutOfMemory)
+                    .as("a test's JVM would exit")
+                    .isFalse();
+        }
+    }
+
+    private static Path kubeconfig(Path folder, int port) throws IOException {
+        return Files.writeString(folder.resolve("config"), """
+                apiVersion: v1
+                kind: Config
+                clusters: [{name: one, cluster: {server: 'https://127.0.0.1:%d'}}]
+                users: [{name: one, user: {token: one}}]
+                contexts: [{name: production, context: {cluster: one, user: one}}]
+                current-context: production
+                """.formatted(port));
     }
 
     /** What Spring Boot would print, from the analyzers that need nothing of the application. */

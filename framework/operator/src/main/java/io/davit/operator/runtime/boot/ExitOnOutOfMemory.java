@@ -1,0 +1,104 @@
+package io.davit.operator.runtime.boot;
+
+import java.lang.Thread.UncaughtExceptionHandler;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.SmartLifecycle;
+
+/**
+ * Ends the process after an {@link OutOfMemoryError}, so that Kubernetes restarts it. The error may have ended any thread, and left any cache
+ * incomplete.
+ *
+ * <p>Like {@code -XX:+ExitOnOutOfMemoryError}, it exits with status 3 and runs no shutdown hooks: they need memory, and may wait for a dead thread.
+ */
+final class ExitOnOutOfMemory implements SmartLifecycle, UncaughtExceptionHandler {
+
+    private static final int STATUS = 3;
+    private static final int MAX_CAUSES = 16;
+
+    /** Encoded ahead, because there may be no memory to do it later. */
+    private static final byte[] MESSAGE =
+            "Terminating due to java.lang.OutOfMemoryError\n".getBytes(StandardCharsets.US_ASCII);
+
+    /** Code that starts an application within a JVM that is not the application's own. */
+    private static final List<String> HOSTS = List.of(
+            "org.junit.",
+            "org.testng.",
+            "org.spockframework.",
+            "io.cucumber.",
+            "org.springframework.test.",
+            "org.springframework.boot.test.",
+            "org.springframework.boot.web.servlet.support.SpringBootServletInitializer");
+
+    private final boolean enabled;
+    private final Runtime runtime = Runtime.getRuntime();
+    private volatile @Nullable UncaughtExceptionHandler previous;
+    private volatile boolean running;
+
+    ExitOnOutOfMemory(boolean enabled) {
+        this.enabled = enabled;
+    }
+
+    /** Whether the application is being started by its own {@code main} method, and not by a test or a servlet container. */
+    static boolean ownsProcess() {
+        List<StackTraceElement> stack = List.of(new Throwable().getStackTrace());
+        return stack.stream().anyMatch(frame -> frame.getMethodName().equals("main"))
+                && stack.stream()
+                        .map(StackTraceElement::getClassName)
+                        .noneMatch(name -> HOSTS.stream().anyMatch(name::startsWith));
+    }
+
+    @Override
+    public void start() {
+        if (enabled) {
+            previous = Thread.getDefaultUncaughtExceptionHandler();
+            Thread.setDefaultUncaughtExceptionHandler(this);
+        }
+        running = true;
+    }
+
+    @Override
+    @SuppressWarnings("ReferenceEquality")
+    public void stop() {
+        if (Thread.getDefaultUncaughtExceptionHandler() == this) {
+            Thread.setDefaultUncaughtExceptionHandler(previous);
+        }
+        running = false;
+    }
+
+    @Override
+    public boolean isRunning() {
+        return running;
+    }
+
+    /** Before the operators start. */
+    @Override
+    public int getPhase() {
+        return 0;
+    }
+
+    @Override
+    @SuppressWarnings("SystemOut")
+    public void uncaughtException(Thread thread, Throwable failure) {
+        // A plain loop, which allocates nothing.
+        Throwable cause = failure;
+        for (int depth = 0; cause != null && depth < MAX_CAUSES; depth++, cause = cause.getCause()) {
+            if (cause instanceof OutOfMemoryError) {
+                try {
+                    System.err.write(MESSAGE, 0, MESSAGE.length);
+                    failure.printStackTrace();
+                } finally {
+                    runtime.halt(STATUS);
+                }
+            }
+        }
+        UncaughtExceptionHandler next = previous;
+        if (next != null) {
+            next.uncaughtException(thread, failure);
+        } else {
+            System.err.print("Exception in thread \"" + thread.getName() + "\" ");
+            failure.printStackTrace();
+        }
+    }
+}

@@ -1,0 +1,127 @@
+package io.davit.operator.runtime.connection;
+
+import io.fabric8.kubernetes.api.model.StatusBuilder;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.RequestConfig;
+import io.fabric8.kubernetes.client.http.AsyncBody;
+import io.fabric8.kubernetes.client.http.BasicBuilder;
+import io.fabric8.kubernetes.client.http.HttpRequest;
+import io.fabric8.kubernetes.client.http.HttpResponse;
+import io.fabric8.kubernetes.client.http.Interceptor;
+import io.fabric8.kubernetes.client.http.StandardHttpRequest;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Does not repeat a request before the time that a response 429 or 5xx names in {@code Retry-After}. fabric8 reads the header, but retries after
+ * its own backoff.
+ *
+ * <p>A delay within the request's timeout is waited out. After a longer one the request fails at once, and so do its repetitions until the delay is
+ * over.
+ *
+ * @see <a href="https://www.rfc-editor.org/rfc/rfc9110#name-retry-after">RFC 9110</a>
+ */
+final class RetryAfter implements Interceptor {
+
+    static final String NAME = "retry-after";
+
+    private static final int TOO_MANY_REQUESTS = 429;
+    private static final Duration MAX_DELAY = Duration.ofMinutes(10);
+
+    private record Target(String method, String path) {
+        static Target of(HttpRequest request) {
+            return new Target(request.method(), request.uri().getRawPath());
+        }
+    }
+
+    /** @param until in {@link System#nanoTime()} */
+    private record Delay(int code, long until) {
+        long remainingNanos() {
+            return until - System.nanoTime();
+        }
+    }
+
+    private final Map<Target, Delay> delays = new ConcurrentHashMap<>();
+
+    @Override
+    public void before(BasicBuilder builder, HttpRequest request, RequestTags tags) {
+        if (!delays.isEmpty()) {
+            delays.values().removeIf(delay -> delay.remainingNanos() <= 0);
+            Delay delay = delays.get(Target.of(request));
+            if (delay != null) {
+                throw postponed(request, delay);
+            }
+        }
+    }
+
+    @Override
+    public CompletableFuture<Boolean> afterFailure(BasicBuilder builder, HttpResponse<?> response, RequestTags tags) {
+        Optional<Duration> asked = isRetried(response, tags) ? parse(response.header("Retry-After")) : Optional.empty();
+        if (asked.isEmpty()) {
+            return CompletableFuture.completedFuture(false);
+        }
+        Duration time = asked.get().compareTo(MAX_DELAY) < 0 ? asked.get() : MAX_DELAY;
+        Delay delay = new Delay(response.code(), System.nanoTime() + time.toNanos());
+        if (fitsTimeout(response.request(), time)) {
+            return new CompletableFuture<Boolean>().completeOnTimeout(false, time.toNanos(), TimeUnit.NANOSECONDS);
+        }
+        delays.put(Target.of(response.request()), delay);
+        if (response.body() instanceof AsyncBody body) {
+            body.cancel();
+        }
+        return CompletableFuture.failedFuture(postponed(response.request(), delay));
+    }
+
+    /** Callers that turn retries off have their own schedule; and for an eviction, 429 is the verdict of a PodDisruptionBudget. */
+    private static boolean isRetried(HttpResponse<?> response, RequestTags tags) {
+        RequestConfig config = tags.getTag(RequestConfig.class);
+        return (response.code() == TOO_MANY_REQUESTS || response.code() >= 500)
+                && !(config != null && Integer.valueOf(0).equals(config.getRequestRetryBackoffLimit()))
+                && !response.request().uri().getRawPath().endsWith("/eviction");
+    }
+
+    private static boolean fitsTimeout(HttpRequest request, Duration delay) {
+        Duration timeout = request instanceof StandardHttpRequest standard ? standard.getTimeout() : null;
+        return timeout == null || timeout.isZero() || delay.compareTo(timeout) < 0;
+    }
+
+    private static Optional<Duration> parse(@Nullable String header) {
+        if (header == null) {
+            return Optional.empty();
+        }
+        try {
+            String value = header.strip();
+            Duration delay = value.chars().allMatch(Character::isDigit)
+                    ? Duration.ofSeconds(Long.parseLong(value))
+                    : Duration.between(Instant.now(), ZonedDateTime.parse(value, DateTimeFormatter.RFC_1123_DATE_TIME));
+            return Optional.of(delay).filter(Duration::isPositive);
+        } catch (NumberFormatException | DateTimeParseException e) {
+            return Optional.empty();
+        }
+    }
+
+    private static KubernetesClientException postponed(HttpRequest request, Delay delay) {
+        String message = "%s %s: the API server responded with %d and asked to retry later"
+                .formatted(request.method(), request.uri().getRawPath(), delay.code());
+        return new KubernetesClientException(
+                message,
+                delay.code(),
+                new StatusBuilder()
+                        .withCode(delay.code())
+                        .withReason(delay.code() == TOO_MANY_REQUESTS ? "TooManyRequests" : "ServiceUnavailable")
+                        .withMessage(message)
+                        .withNewDetails()
+                        .withRetryAfterSeconds((int) TimeUnit.NANOSECONDS.toSeconds(delay.remainingNanos()) + 1)
+                        .endDetails()
+                        .build());
+    }
+}
