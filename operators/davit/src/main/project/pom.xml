@@ -71,6 +71,18 @@
         <groupId>org.springframework.boot</groupId>
         <artifactId>spring-boot-maven-plugin</artifactId>
       </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <!-- Netty loads native libraries: without this, java -jar warns at each start. -->
+        <configuration>
+          <archive>
+            <manifestEntries>
+              <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
+            </manifestEntries>
+          </archive>
+        </configuration>
+      </plugin>
       <!-- The container image, without Docker: ./mvnw package jib:build -Dimage=NAME pushes it, jib:buildTar saves it as a file. -->
       <plugin>
         <groupId>com.google.cloud.tools</groupId>
