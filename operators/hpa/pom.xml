@@ -40,6 +40,11 @@
       <artifactId>davit-test</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-test</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- the test of the chart -->
     <dependency>
       <groupId>io.davit</groupId>

@@ -1,15 +1,41 @@
 {{- /*
-Nobody but another controller of HorizontalPodAutoscalers writes into its status. Then this operator leaves all others alone.
+The operator scales workloads only while no other controller writes the status of this autoscaler.
+
+Its target has zero replicas, so that it is healthy and scales nothing. The target is a ReplicationController because the operator's Deployment would
+adopt a ReplicaSet with these labels. Its pod template is never run; it only has to pass admission wherever the operator's does.
 */}}
+{{- $namespace := .Values.watchNamespaces | default (list .Release.Namespace) | sortAlpha | first -}}
+apiVersion: v1
+kind: ReplicationController
+metadata:
+  name: {{ include "davit.name" . }}-canary
+  namespace: {{ $namespace }}
+  labels: {{- include "davit.labels" . | nindent 4 }}
+spec:
+  replicas: 0
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/name: {{ .Chart.Name }}-canary
+        app.kubernetes.io/instance: {{ .Release.Name }}
+    spec:
+      automountServiceAccountToken: false
+      securityContext: {{- toYaml .Values.podSecurityContext | nindent 8 }}
+      containers:
+      - name: never-started
+        image: "{{ with (.Values.global).imageRegistry }}{{ . }}/{{ end }}{{ .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}"
+        securityContext: {{- toYaml .Values.securityContext | nindent 10 }}
+        resources: {{- toYaml .Values.resources | nindent 10 }}
+---
 apiVersion: autoscaling/v2
 kind: HorizontalPodAutoscaler
 metadata:
   name: {{ include "davit.name" . }}
-  namespace: {{ with .Values.watchNamespaces }}{{ sortAlpha . | first }}{{ else }}{{ .Release.Namespace }}{{ end }}
+  namespace: {{ $namespace }}
   labels: {{- include "davit.labels" . | nindent 4 }}
 spec:
   maxReplicas: 1
   scaleTargetRef:
-    apiVersion: apps/v1
-    kind: Deployment
+    apiVersion: v1
+    kind: ReplicationController
     name: {{ include "davit.name" . }}-canary

@@ -54,7 +54,10 @@ import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.support.GenericApplicationContext;
@@ -65,6 +68,7 @@ import org.springframework.context.support.GenericApplicationContext;
  * <p>The tests go on where the one before ended, so they only run together.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@ExtendWith(OutputCaptureExtension.class)
 class HpaApplicationTest {
 
     private static final String OPERATOR = "hpa";
@@ -89,7 +93,7 @@ class HpaApplicationTest {
             apiVersion: autoscaling/v2
             kind: HorizontalPodAutoscaler
             metadata: {name: davit-hpa, namespace: default}
-            spec: {maxReplicas: 1, scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: nothing}}
+            spec: {maxReplicas: 1, scaleTargetRef: {apiVersion: v1, kind: ReplicationController, name: davit-hpa-canary}}
             ---
             apiVersion: apps/v1
             kind: Deployment
@@ -231,9 +235,15 @@ class HpaApplicationTest {
 
     @Test
     @Order(1)
-    void waitsUntilNobodyElseScales() throws Exception {
+    void waitsUntilNobodyElseScales(CapturedOutput log) throws Exception {
         await("started", operators::isQuiet);
         assertThat(replicas("web")).isEqualTo(5);
+        assertThat(log).contains("Netty started").doesNotContain("Exception");
+        assertThat(canary().getStatus().getConditions())
+                .as("GitOps tools see it as healthy")
+                .singleElement()
+                .matches(each ->
+                        each.getType().equals("AbleToScale") && each.getStatus().equals("True"));
 
         pass(START.plusMinutes(1));
         pass(PERIOD);
@@ -333,7 +343,7 @@ class HpaApplicationTest {
         touch(new HorizontalPodAutoscalerStatusBuilder()
                 .withDesiredReplicas(0)
                 .withConditions(new HorizontalPodAutoscalerCondition(
-                        null, "no deployment", null, "FailedGetScale", "False", "AbleToScale"))
+                        null, "able to get the scale", null, "SucceededGetScale", "True", "AbleToScale"))
                 .build());
         pass(PERIOD);
         client.apps().deployments().withName("web").scale(5);
@@ -358,6 +368,57 @@ class HpaApplicationTest {
         assertThat(change.body()).contains("cannot update resource");
     }
 
+    @Test
+    @Order(6)
+    void stopsWithoutItsCanaryAndDoesNotTryToCreateIt(CapturedOutput log) throws Exception {
+        long denied = uses().stream().filter(use -> use.code() == 403).count();
+        client.resource(canary()).delete();
+        pass(PERIOD);
+        client.apps().deployments().withName("web").scale(5);
+        pass(PERIOD);
+
+        assertThat(replicas("web")).isEqualTo(5);
+        assertThat(log).containsOnlyOnce("Run helm upgrade to restore it");
+        assertThat(uses().stream().filter(use -> use.code() == 403).count()).isEqualTo(denied);
+    }
+
+    @Test
+    @Order(7)
+    void createsItsCanaryWhereItIsAllowedTo() throws Exception {
+        client.resource("""
+                apiVersion: rbac.authorization.k8s.io/v1
+                kind: RoleBinding
+                metadata: {name: hpa, namespace: default}
+                roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: cluster-admin}
+                subjects: [{apiGroup: rbac.authorization.k8s.io, kind: User, name: hpa}]
+                """).create();
+        await("the canary", () -> {
+            pass(PERIOD);
+            return !client.autoscaling()
+                    .v2()
+                    .horizontalPodAutoscalers()
+                    .withField("metadata.name", "davit-hpa")
+                    .list()
+                    .getItems()
+                    .isEmpty();
+        });
+
+        assertThat(client.replicationControllers()
+                        .withName(canary().getSpec().getScaleTargetRef().getName())
+                        .scale()
+                        .getStatus()
+                        .getReplicas())
+                .isZero();
+    }
+
+    private static HorizontalPodAutoscaler canary() {
+        return Objects.requireNonNull(client.autoscaling()
+                .v2()
+                .horizontalPodAutoscalers()
+                .withName("davit-hpa")
+                .get());
+    }
+
     private static HttpResponse<String> get(String path) throws IOException, InterruptedException {
         URI address = URI.create("http://127.0.0.1:"
                 + application.getEnvironment().getProperty("local.server.port") + "/actuator/autoscalers/" + path);
@@ -368,12 +429,7 @@ class HpaApplicationTest {
 
     /** Writes what another controller would. */
     private static void touch(HorizontalPodAutoscalerStatus status) {
-        HorizontalPodAutoscaler shown = Objects.requireNonNull(client.autoscaling()
-                .v2()
-                .horizontalPodAutoscalers()
-                .withName("davit-hpa")
-                .get());
-        client.resource(new HorizontalPodAutoscalerBuilder(shown)
+        client.resource(new HorizontalPodAutoscalerBuilder(canary())
                         .withStatus(status)
                         .build())
                 .updateStatus();

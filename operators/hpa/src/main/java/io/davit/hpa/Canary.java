@@ -1,0 +1,136 @@
+package io.davit.hpa;
+
+import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.runtime.api.Kind;
+import io.davit.operator.runtime.watch.Key;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ReplicationControllerBuilder;
+import io.fabric8.kubernetes.api.model.authorization.v1.SelfSubjectAccessReview;
+import io.fabric8.kubernetes.api.model.authorization.v1.SelfSubjectAccessReviewBuilder;
+import io.fabric8.kubernetes.api.model.autoscaling.v2.CrossVersionObjectReference;
+import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
+import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscalerBuilder;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * The HorizontalPodAutoscaler by which other autoscaling controllers are detected.
+ *
+ * <p>It is healthy whoever writes its status. Its target has zero replicas, so another controller reports {@code AbleToScale} and {@code ScalingDisabled}
+ * without reading metrics. This controller reports {@code AbleToScale}, too, with a reason that no other one uses.
+ */
+final class Canary {
+
+    private static final String REASON = "DetectingControllers";
+    private static final String SUFFIX = "-canary";
+    private static final String MANAGER = "davit-hpa";
+
+    private Canary() {}
+
+    /** Without conditions, Argo CD shows an autoscaler as Progressing. */
+    static boolean hasConditions(HorizontalPodAutoscaler canary) {
+        return canary.getStatus() != null && !canary.getStatus().getConditions().isEmpty();
+    }
+
+    /** Whether another controller has written its status since the last reset. */
+    static boolean isOverwritten(HorizontalPodAutoscaler canary) {
+        return hasConditions(canary)
+                && canary.getStatus().getConditions().stream().anyMatch(each -> !REASON.equals(each.getReason()));
+    }
+
+    static Instant lastReset(HorizontalPodAutoscaler canary) {
+        String reset = canary.getStatus() == null ? null : canary.getStatus().getLastScaleTime();
+        return Instant.parse(
+                Objects.requireNonNullElse(reset, canary.getMetadata().getCreationTimestamp()));
+    }
+
+    /** Replaces the status, and keeps the time in {@code lastScaleTime}: nothing is ever scaled here that would need it. */
+    static void reset(ApiClient api, HorizontalPodAutoscaler canary, Instant time) {
+        String timestamp = time.truncatedTo(ChronoUnit.SECONDS).toString();
+        Autoscaler.writeStatus(
+                api,
+                new HorizontalPodAutoscalerBuilder(canary)
+                        .withNewStatus()
+                        .withDesiredReplicas(0)
+                        .withLastScaleTime(timestamp)
+                        .addNewCondition()
+                        .withType("AbleToScale")
+                        .withStatus("True")
+                        .withReason(REASON)
+                        .withMessage("this autoscaler scales nothing: it detects other autoscaling controllers")
+                        .withLastTransitionTime(timestamp)
+                        .endCondition()
+                        .endStatus()
+                        .build());
+    }
+
+    /** Whether it is from a release whose canary named a Deployment that never existed. */
+    static boolean lacksTarget(HorizontalPodAutoscaler canary) {
+        return new CrossVersionObjectReference(
+                        "apps/v1", "Deployment", canary.getMetadata().getName() + SUFFIX)
+                .equals(canary.getSpec().getScaleTargetRef());
+    }
+
+    /**
+     * Applies the canary and its target, for an application that runs without its chart.
+     *
+     * @return false without the permission, which the chart does not grant
+     */
+    static boolean install(ApiClient api, Key key) {
+        String target = key.name() + SUFFIX;
+        List<HasMetadata> objects = List.of(
+                new ReplicationControllerBuilder()
+                        .withNewMetadata()
+                        .withNamespace(key.namespace())
+                        .withName(target)
+                        .endMetadata()
+                        .withNewSpec()
+                        .withReplicas(0)
+                        .withNewTemplate()
+                        .withNewMetadata()
+                        .addToLabels("app.kubernetes.io/name", MANAGER + SUFFIX)
+                        .endMetadata()
+                        .withNewSpec()
+                        .addNewContainer()
+                        .withName("never-started")
+                        .withImage(MANAGER)
+                        .endContainer()
+                        .endSpec()
+                        .endTemplate()
+                        .endSpec()
+                        .build(),
+                new HorizontalPodAutoscalerBuilder()
+                        .withNewMetadata()
+                        .withNamespace(key.namespace())
+                        .withName(key.name())
+                        .endMetadata()
+                        .withNewSpec()
+                        .withMaxReplicas(1)
+                        .withNewScaleTargetRef("v1", "ReplicationController", target)
+                        .endSpec()
+                        .build());
+        if (!objects.stream().allMatch(object -> isAllowed(api, "create", object) && isAllowed(api, "patch", object))) {
+            return false;
+        }
+        objects.forEach(object -> api.apply(Kind.of(object), api.tree(object), MANAGER, ApiClient.Mode.WRITE));
+        return true;
+    }
+
+    private static boolean isAllowed(ApiClient api, String verb, HasMetadata object) {
+        SelfSubjectAccessReview review = new SelfSubjectAccessReviewBuilder()
+                .withNewSpec()
+                .withNewResourceAttributes()
+                .withVerb(verb)
+                .withGroup(HasMetadata.getGroup(object.getClass()))
+                .withResource(object.getPlural())
+                .withNamespace(object.getMetadata().getNamespace())
+                .endResourceAttributes()
+                .endSpec()
+                .build();
+        return api.send("POST", Kind.of(review).path(null), "application/json", review, SelfSubjectAccessReview.class)
+                .getStatus()
+                .getAllowed();
+    }
+}
