@@ -77,6 +77,21 @@ public final class ChangeRecorder implements AutoCloseable {
      *     {@code Overtaken} if somebody else writes it; with {@code WentBack} if etcd does not have what was written, so this is another history
      */
     public void goOn() throws InterruptedException {
+        try {
+            receive();
+        } catch (EtcdException e) {
+            // What etcd sent before it failed may exist nowhere else.
+            if (!changes.isEmpty()) {
+                write();
+            }
+            throw e;
+        }
+        if (!changes.isEmpty() && (size > LARGE || System.nanoTime() - since >= pause)) {
+            write();
+        }
+    }
+
+    private void receive() throws InterruptedException {
         long left = changes.isEmpty() ? pause : pause - (System.nanoTime() - since);
         Optional<Message> answer = left > 0 ? watch.next(Duration.ofNanos(left)) : Optional.empty();
         if (answer.isPresent()) {
@@ -88,12 +103,13 @@ public final class ChangeRecorder implements AutoCloseable {
         } else {
             watch.askForProgress();
         }
-        for (Message event : answer.map(told -> told.messages(11)).orElse(List.of())) {
-            take(event);
-        }
-        if (!changes.isEmpty() && (size > LARGE || System.nanoTime() - since >= pause)) {
-            write();
-        }
+        List<Message> events = answer.map(told -> told.messages(11)).orElse(List.of());
+        // First, because it can fail, and a revision must be recorded completely or not at all.
+        events.stream()
+                .map(event -> event.message(2).number(6))
+                .filter(lease -> lease != 0)
+                .forEach(lease -> leases.put(lease, known.computeIfAbsent(lease, this::ttl)));
+        events.forEach(this::take);
     }
 
     /** An etcd that was restored from an old copy would be silent until it comes to this revision again, with other changes. */
@@ -127,10 +143,6 @@ public final class ChangeRecorder implements AutoCloseable {
         changes.add(
                 deletion ? Change.deleted(revision, place, keyValue.bytes(1)) : Change.written(revision, place, whole));
         size += whole.size();
-        long lease = keyValue.number(6);
-        if (lease != 0) {
-            leases.put(lease, known.computeIfAbsent(lease, this::ttl));
-        }
     }
 
     private long ttl(long lease) {

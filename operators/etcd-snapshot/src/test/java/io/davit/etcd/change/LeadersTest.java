@@ -1,6 +1,7 @@
 package io.davit.etcd.change;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.davit.etcd.copy.SnapshotCopies;
 import io.davit.etcd.copy.SnapshotFacts;
@@ -71,6 +72,27 @@ class LeadersTest {
             assertThat(copies.proveChanges(first, second))
                     .as("seed %d", seed)
                     .matches(Verification::passed, "has everything once");
+        }
+    }
+
+    @Test
+    void writesWhatItHasReceivedWhenEtcdStops() throws Exception {
+        try (EtcdServer etcd = EtcdServer.start(folder);
+                Member member = Member.at(etcd.url(), null);
+                Repository repository = Repository.open(
+                        new DirectoryPlace(folder.resolve("copies")), Key.of(Key.random()), InstantSource.system())) {
+            Chain chain = new Chain(repository.journal(SERIES), repository.journal(SERIES + "/merged"));
+            etcd.run("put", "last", "words");
+            try (ChangeRecorder recorder = new ChangeRecorder(member, chain, 1, Duration.ofMinutes(1))) {
+                recorder.goOn(); // the watch is created
+                recorder.goOn();
+                assertThat(chain.end()).isEmpty();
+
+                etcd.close();
+
+                assertThatThrownBy(recorder::goOn).isInstanceOf(EtcdException.class);
+            }
+            assertThat(chain.end()).contains(2L);
         }
     }
 
