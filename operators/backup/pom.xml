@@ -82,6 +82,10 @@
         <directory>src/main/chart/files/policies</directory>
         <targetPath>io/davit/backup</targetPath>
       </resource>
+      <resource>
+        <directory>src/main/chart/files/shared</directory>
+        <targetPath>io/davit/backup</targetPath>
+      </resource>
     </resources>
     <plugins>
       <plugin>

@@ -1,10 +1,29 @@
 {{- /*
 Helm installs what is in a folder crds/ once and never changes it again. From here, definitions are changed with each upgrade; their annotation
 helm.sh/resource-policy keeps them, and so all resources, when the release is uninstalled. The names in the conversion's address are filled in here.
+
+A CRD with a file of the same name in files/shared is installed by several charts, together with the cluster-scoped objects in that file. Helm lets only
+one release own an object, so each of them is rendered only if it does not exist or belongs to this release. Subcharts of one release share no state
+except .Release, where the first of them marks the CRD as rendered.
 */}}
 {{- if (.Values.crds).install }}
-{{- range $path, $text := .Files.Glob "files/crds/*.yaml" }}
+{{- range $path, $_ := .Files.Glob "files/crds/*.yaml" }}
+{{- $crd := $.Files.Get $path | trim | replace "webhook-of-the-release" (printf "%s-webhook" (include "davit.name" $)) | replace "namespace-of-the-release" $.Release.Namespace }}
+{{- $shared := $.Files.Get (printf "files/shared/%s" (base $path)) }}
+{{- if not $shared }}
 ---
-{{ $.Files.Get $path | trim | replace "webhook-of-the-release" (printf "%s-webhook" (include "davit.name" $)) | replace "namespace-of-the-release" $.Release.Namespace }}
+{{ $crd }}
+{{- else if not (hasKey $.Release $path) }}
+{{- $_ := set $.Release $path true }}
+{{- range $text := prepend (splitList "\n---\n" $shared) $crd }}
+{{- $object := fromYaml $text }}
+{{- $present := lookup $object.apiVersion $object.kind "" $object.metadata.name }}
+{{- $owner := dig "metadata" "annotations" dict $present }}
+{{- if or (not $present) (and (eq (get $owner "meta.helm.sh/release-name") $.Release.Name) (eq (get $owner "meta.helm.sh/release-namespace") $.Release.Namespace)) }}
+---
+{{ trim $text }}
+{{- end }}
+{{- end }}
+{{- end }}
 {{- end }}
 {{- end }}

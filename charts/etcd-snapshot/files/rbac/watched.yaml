@@ -6,10 +6,14 @@
 - apiGroups: ['']
   resources: [secrets]
   verbs: [get, create]
-# EtcdSnapshots, @RbacRule
+# EtcdSnapshotSchedules.locations; EtcdSnapshots, @RbacRule; LocationStatusController, @RbacRule
 - apiGroups: [davit.io]
   resources: [backuplocations]
-  verbs: [get]
+  verbs: [get, list, watch]
+# LocationStatusController, @RbacRule
+- apiGroups: [davit.io]
+  resources: [backuplocations/status]
+  verbs: [patch]
 # EtcdMaintenances
 - apiGroups: [davit.io]
   resources: [etcdmaintenances]

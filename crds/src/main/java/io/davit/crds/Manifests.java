@@ -14,6 +14,9 @@ public final class Manifests {
     private static final List<String> ETCD =
             List.of("etcdsnapshots", "etcdsnapshotschedules", "etcdmaintenances", "etcdrestores");
 
+    /** A file of its own, because two charts install it. */
+    private static final String LOCATION_POLICY = "backuplocations.davit.io.yaml";
+
     private Manifests() {}
 
     /** Those of the backup operator, as YAML. */
@@ -36,7 +39,8 @@ public final class Manifests {
      * @param operators the class beside which they are
      */
     public static String ofAccess(Class<?> operators) {
-        return read(operators, "access.yaml");
+        String own = read(operators, "access.yaml");
+        return operators.getResource(LOCATION_POLICY) == null ? own : own + "---\n" + read(operators, LOCATION_POLICY);
     }
 
     private static String read(String plural) {

@@ -26,7 +26,8 @@ public record EtcdOperators(
         EtcdSnapshots snapshots,
         EtcdSnapshotSchedules schedules,
         EtcdMaintenances maintenances,
-        EtcdRestores restores) {
+        EtcdRestores restores,
+        LocationStatusController locations) {
 
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
@@ -59,17 +60,18 @@ public record EtcdOperators(
         return new EtcdOperators(
                 new EtcdSnapshots(new Taking(clusters, locations, store, scratch, turn, clock), meters),
                 new EtcdSnapshotSchedules(
-                        new Following(api, clusters, locations, meters, clock),
+                        new Following(clusters, locations, meters, clock),
                         new Expiry(api, locations, turn, clock),
                         meters),
                 new EtcdMaintenances(clusters, clock),
                 new EtcdRestores(
                         new Rebuilding(client, locations, scratch, turn, clock),
                         new Replacing(client, clusters),
-                        clock));
+                        clock),
+                new LocationStatusController(locations));
     }
 
-    /** As a cluster of operators takes them. */
+    /** The operators, for a process in which the backup operator reports the status of BackupLocations. */
     public Map<OperatorPlan, Object> plans() {
         return Stream.of(snapshots, schedules, maintenances, restores)
                 .collect(Collectors.toMap(operator -> OperatorPlan.of(operator.getClass()), Function.identity()));

@@ -7,6 +7,7 @@ import io.davit.copies.Trouble;
 import io.davit.copies.schedule.Due;
 import io.davit.copies.schedule.TimeSuffix;
 import io.davit.crds.backup.Backup.ConcurrencyPolicy;
+import io.davit.crds.backup.BackupLocation;
 import io.davit.crds.etcd.EtcdSnapshot;
 import io.davit.crds.etcd.EtcdSnapshotSchedule;
 import io.davit.etcd.Following.Followed;
@@ -71,12 +72,36 @@ public final class EtcdSnapshotSchedules {
         return Selection.all();
     }
 
-    /** Keeps every change, until the schedule itself is changed. Where it waits for a snapshot, it begins when that has changed. */
+    @Related
+    Selection<BackupLocation> locations(EtcdSnapshotSchedule schedule) {
+        return Selection.all();
+    }
+
+    /** Restarts the recording when the schedule or its location changes. */
+    @External(keep = true, every = "1h")
+    Following.Settings settings(EtcdSnapshotSchedule schedule, List<BackupLocation> locations) {
+        Following.Settings settings = new Following.Settings(
+                schedule.getSpec(),
+                locations.stream()
+                        .filter(location -> new LocalObjectReference(name(location))
+                                .equals(schedule.getSpec().locationRef()))
+                        .map(BackupLocation::getSpec)
+                        .findFirst()
+                        .orElse(null));
+        following.configure(schedule, settings);
+        return settings;
+    }
+
+    /** Keeps every change, until the settings change. Where it waits for a snapshot, it begins when that has changed. */
     @External(keep = true, every = "10s", endless = true)
-    Followed changes(EtcdSnapshotSchedule schedule, List<EtcdSnapshot> snapshots, Progress<Followed> progress)
+    Followed changes(
+            EtcdSnapshotSchedule schedule,
+            List<EtcdSnapshot> snapshots,
+            Following.Settings settings,
+            Progress<Followed> progress)
             throws InterruptedException {
         return keepsChanges(schedule)
-                ? following.follow(schedule, progress::report)
+                ? following.follow(schedule, settings, progress::report)
                 : new Followed(null, null, "only snapshots are kept");
     }
 

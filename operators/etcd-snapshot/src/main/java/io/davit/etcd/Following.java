@@ -3,6 +3,7 @@ package io.davit.etcd;
 import io.davit.copies.BackupException;
 import io.davit.copies.Trouble;
 import io.davit.copies.location.Locations;
+import io.davit.crds.backup.BackupLocation;
 import io.davit.crds.etcd.EtcdSnapshotSchedule;
 import io.davit.etcd.change.Chain;
 import io.davit.etcd.change.ChangeRecorder;
@@ -13,26 +14,30 @@ import io.davit.etcd.member.EtcdException;
 import io.davit.etcd.member.EtcdException.Reason;
 import io.davit.etcd.member.Member;
 import io.davit.operator.Waiting;
-import io.davit.operator.runtime.api.ApiClient;
-import io.davit.operator.runtime.api.Kind;
+import io.davit.operator.runtime.watch.Key;
 import io.davit.repository.Repository;
 import io.davit.repository.RepositoryException;
 import io.davit.repository.Run;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps the changes after the snapshots of a schedule, for as long as the schedule stays as it is. */
+/**
+ * Records the changes after the snapshots of a schedule, for as long as its settings stay the same.
+ *
+ * <p>A running recording makes no request to the API server, which may depend on the etcd that is failing.
+ */
 final class Following {
 
     private static final Logger LOG = LoggerFactory.getLogger(Following.class);
-    private static final Kind<EtcdSnapshotSchedule> SCHEDULES = Kind.of(EtcdSnapshotSchedule.class);
 
     /** What an object tells is itself a change where etcd is that of this very cluster. */
     private static final Duration NEWS = Duration.ofMinutes(10);
@@ -40,14 +45,13 @@ final class Following {
     private static final Duration SOON = Duration.ofSeconds(2);
     private static final Duration LOOK = Duration.ofSeconds(30);
 
-    private final ApiClient api;
     private final Clusters clusters;
     private final Locations locations;
     private final EtcdMeters meters;
     private final InstantSource clock;
+    private final Map<Key, Settings> current = new ConcurrentHashMap<>();
 
-    Following(ApiClient api, Clusters clusters, Locations locations, EtcdMeters meters, InstantSource clock) {
-        this.api = api;
+    Following(Clusters clusters, Locations locations, EtcdMeters meters, InstantSource clock) {
         this.clusters = clusters;
         this.locations = locations;
         this.meters = meters;
@@ -63,8 +67,21 @@ final class Following {
      */
     record Followed(@Nullable Long revision, @Nullable Instant snapshotNeededSince, String message) {}
 
-    /** Returns when the schedule was changed, or a new snapshot is needed; what else ends it is thrown. */
-    Followed follow(EtcdSnapshotSchedule schedule, Consumer<Followed> progress) throws InterruptedException {
+    /**
+     * What a recording was started with.
+     *
+     * @param location null for the operator's own, and for one that does not exist
+     */
+    record Settings(EtcdSnapshotSchedule.Spec schedule, BackupLocation.@Nullable Spec location) {}
+
+    /** Ends a running recording of the schedule that has other settings. */
+    void configure(EtcdSnapshotSchedule schedule, Settings settings) {
+        current.put(Key.of(schedule), settings);
+    }
+
+    /** Returns when the settings have changed, or a new snapshot is needed; what else ends it is thrown. */
+    Followed follow(EtcdSnapshotSchedule schedule, Settings settings, Consumer<Followed> progress)
+            throws InterruptedException {
         String namespace = schedule.getMetadata().getNamespace();
         String series = Series.ofSchedule(namespace, schedule.getMetadata().getName());
         try (Repository repository =
@@ -79,7 +96,7 @@ final class Following {
             try (Member member = clusters.member(
                     namespace, Objects.requireNonNull(schedule.getSpec().etcd()))) {
                 return member.status().clusterId() == snapshot.cluster()
-                        ? follow(schedule, member, chain, snapshot.revision(), progress)
+                        ? follow(schedule, settings, member, chain, snapshot.revision(), progress)
                         : needsSnapshot(
                                 snapshot.revision(),
                                 "etcd at %s is another cluster than that of the last snapshot"
@@ -93,7 +110,12 @@ final class Following {
     }
 
     private Followed follow(
-            EtcdSnapshotSchedule schedule, Member member, Chain chain, long snapshot, Consumer<Followed> progress)
+            EtcdSnapshotSchedule schedule,
+            Settings settings,
+            Member member,
+            Chain chain,
+            long snapshot,
+            Consumer<Followed> progress)
             throws InterruptedException {
         if (chain.isClosed()) {
             return needsSnapshot(snapshot, "etcd has another history since the last snapshot");
@@ -101,7 +123,7 @@ final class Following {
         long end = chain.end().orElse(0L);
         for (long start : end > 0 && end != snapshot ? new long[] {end, snapshot} : new long[] {snapshot}) {
             try (ChangeRecorder recorder = new ChangeRecorder(member, chain, start)) {
-                return follow(schedule, recorder, chain, progress);
+                return follow(schedule, settings, recorder, chain, progress);
             } catch (EtcdException e) {
                 if (e.reason() == Reason.WentBack) {
                     chain.close();
@@ -121,10 +143,14 @@ final class Following {
     }
 
     private Followed follow(
-            EtcdSnapshotSchedule schedule, ChangeRecorder recorder, Chain chain, Consumer<Followed> progress)
+            EtcdSnapshotSchedule schedule,
+            Settings settings,
+            ChangeRecorder recorder,
+            Chain chain,
+            Consumer<Followed> progress)
             throws InterruptedException {
         long told = System.nanoTime() - NEWS.toNanos();
-        long looked = System.nanoTime();
+        Instant looked = clock.instant();
         while (true) {
             recorder.goOn();
             meters.followed(schedule);
@@ -133,27 +159,16 @@ final class Following {
                 told = System.nanoTime();
                 progress.accept(now);
             }
-            if (System.nanoTime() - looked >= LOOK.toNanos()) {
-                looked = System.nanoTime();
-                if (hasChanged(schedule)) {
-                    return now;
-                }
+            if (!settings.equals(current.get(Key.of(schedule)))) {
+                return now;
+            }
+            if (!clock.instant().isBefore(looked.plus(LOOK))) {
+                looked = clock.instant();
                 if (chain.isClosed()) {
                     return needsSnapshot(
                             recorder.written(), "the changes that were kept do not lead to the last snapshot");
                 }
             }
         }
-    }
-
-    private boolean hasChanged(EtcdSnapshotSchedule schedule) {
-        return api.get(
-                        SCHEDULES,
-                        schedule.getMetadata().getNamespace(),
-                        schedule.getMetadata().getName())
-                .filter(now -> Objects.equals(
-                        now.getMetadata().getGeneration(),
-                        schedule.getMetadata().getGeneration()))
-                .isEmpty();
     }
 }

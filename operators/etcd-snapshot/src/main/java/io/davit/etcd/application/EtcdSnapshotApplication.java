@@ -6,6 +6,7 @@ import io.davit.etcd.EtcdOperators;
 import io.davit.etcd.EtcdRestores;
 import io.davit.etcd.EtcdSnapshotSchedules;
 import io.davit.etcd.EtcdSnapshots;
+import io.davit.etcd.LocationStatusController;
 import io.davit.operator.runtime.api.KubernetesJson;
 import io.davit.operator.runtime.schedule.OperatorClock;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -46,7 +47,7 @@ public class EtcdSnapshotApplication {
                 json,
                 new Home(properties.directory(), properties.keyFile()),
                 null,
-                properties.scratchDirectory(),
+                properties.scratchDirectoryOrDefault(),
                 clock,
                 meters.getIfAvailable(SimpleMeterRegistry::new));
     }
@@ -69,5 +70,10 @@ public class EtcdSnapshotApplication {
     @Bean
     EtcdRestores etcdRestores(EtcdOperators operators) {
         return operators.restores();
+    }
+
+    @Bean
+    LocationStatusController locationStatusController(EtcdOperators operators) {
+        return operators.locations();
     }
 }

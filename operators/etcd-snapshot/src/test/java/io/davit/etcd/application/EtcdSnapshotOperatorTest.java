@@ -1,6 +1,7 @@
 package io.davit.etcd.application;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.davit.crds.backup.BackupRun;
 import io.davit.crds.etcd.EtcdMaintenance;
@@ -68,7 +69,6 @@ class EtcdSnapshotOperatorTest {
     static void location(DynamicPropertyRegistry properties) {
         properties.add("davit.etcd-snapshot.directory", () -> folder.resolve("backups"));
         properties.add("davit.etcd-snapshot.key-file", () -> folder.resolve("key"));
-        properties.add("davit.etcd-snapshot.scratch-directory", () -> folder.resolve("scratch"));
     }
 
     private static String snapshot(String name, String url) {
@@ -138,7 +138,40 @@ class EtcdSnapshotOperatorTest {
                 Thread.sleep(100);
             }
             assertThat(chain.after(snapshot, Long.MAX_VALUE).last()).isEqualTo(snapshot + 1);
+
+            cluster.advance(Duration.ofMinutes(1)); // past the periodic checks of a running recording
+            etcd.run("put", "ship", "changed again");
+            await().until(() -> chain.end().orElseThrow() == snapshot + 2);
         }
+        cluster.delete(schedule);
+    }
+
+    @Test
+    void recordsIntoTheNewDirectoryOfAChangedLocation(TestCluster cluster) {
+        String location = """
+                apiVersion: davit.io/v1
+                kind: BackupLocation
+                metadata: {name: moving}
+                spec: {directory: {path: %s}}
+                """;
+        cluster.apply(location.formatted("before"));
+        EtcdSnapshotSchedule schedule = cluster.awaitReady(cluster.apply("""
+                apiVersion: davit.io/v1
+                kind: EtcdSnapshotSchedule
+                metadata: {name: moving}
+                spec: {schedule: '0 3 * * *', locationRef: {name: moving}, etcd: {endpoints: ['%s']}}
+                """.formatted(etcd.url())));
+
+        cluster.advance(Duration.ofMinutes(1));
+        cluster.apply(location.formatted("after"));
+
+        Path journals = folder.resolve("backups/namespaces/" + cluster.namespace() + "/after/journals");
+        await().atMost(Duration.ofMinutes(1))
+                .pollInterval(Duration.ofMillis(500))
+                .until(() -> {
+                    etcd.run("put", "ship", "moved");
+                    return Files.exists(journals);
+                });
         cluster.delete(schedule);
     }
 

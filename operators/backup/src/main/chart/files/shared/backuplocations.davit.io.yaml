@@ -1,0 +1,43 @@
+# The operators use a location's Secrets and their own credentials on behalf of whoever writes it.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: backuplocations.davit.io
+  annotations: {helm.sh/resource-policy: keep}
+spec:
+  failurePolicy: Fail
+  matchConstraints:
+    resourceRules:
+    - apiGroups: [davit.io]
+      apiVersions: ['*']
+      operations: [CREATE, UPDATE]
+      resources: [backuplocations]
+  matchConditions:
+  - name: spec-changes
+    expression: oldObject == null || object.spec != oldObject.spec
+  validations:
+  - expression: authorizer.group('').resource('secrets').namespace(object.metadata.namespace).check('get').allowed()
+    message: whoever makes a BackupLocation must be allowed to get the secrets of its namespace, which it uses
+    reason: Forbidden
+  - expression: >-
+      (!has(object.spec.s3) || has(object.spec.s3.secretRef))
+      && (!has(object.spec.encryption) || !has(object.spec.encryption.kms))
+      || authorizer.group('*').resource('*').check('*').allowed()
+    message: >-
+      the operator's own credentials and key management are for those who have all rights in the cluster: name a Secret in
+      spec.s3.secretRef and spec.encryption.secretRef
+    reason: Forbidden
+  - expression: >-
+      !has(object.spec.s3) || !has(object.spec.s3.endpoint) || object.spec.s3.endpoint.startsWith('https://')
+      || authorizer.group('*').resource('*').check('*').allowed()
+    message: spec.s3.endpoint must begin with https://; other servers are for those who have all rights in the cluster
+    reason: Forbidden
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: backuplocations.davit.io
+  annotations: {helm.sh/resource-policy: keep}
+spec:
+  policyName: backuplocations.davit.io
+  validationActions: [Deny]

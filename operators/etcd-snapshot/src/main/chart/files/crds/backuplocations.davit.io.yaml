@@ -1,0 +1,1 @@
+../../../../../../../charts/backup/files/crds/backuplocations.davit.io.yaml

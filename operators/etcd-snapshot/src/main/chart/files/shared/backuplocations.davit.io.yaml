@@ -1,0 +1,1 @@
+../../../../../../backup/src/main/chart/files/shared/backuplocations.davit.io.yaml
