@@ -26,12 +26,28 @@ public @interface Desired {
     /** Objects may be in other namespaces than the resource. */
     boolean anyNamespace() default false;
 
-    /** Objects stay when they are no longer desired, and when the resource is deleted. */
+    /**
+     * Objects stay when they are no longer desired, and when the resource is deleted. This is recorded on each object, so it also holds for later
+     * releases of the operator.
+     */
     boolean keep() default false;
 
     /** The resource is {@code Ready} only when these objects are. */
     boolean awaited() default true;
 
-    /** Objects may be deleted and created again where a change meets an immutable field. */
+    /** Objects are deleted and created again if a change affects an immutable field and the replacement passes a dry run. */
     boolean recreate() default false;
+
+    /** What happens to the dependents of an object that is recreated, such as its pods. */
+    Cascade cascade() default Cascade.AUTO;
+
+    /** The propagation policy of the deletion that precedes a recreation, as in {@code kubectl delete --cascade}. */
+    enum Cascade {
+        /** {@link #ORPHAN} for a StatefulSet whose selector and service name stay the same, otherwise {@link #BACKGROUND}. */
+        AUTO,
+        /** Dependents keep running, and the replacement adopts those that match its selector. */
+        ORPHAN,
+        /** Dependents are deleted. */
+        BACKGROUND
+    }
 }

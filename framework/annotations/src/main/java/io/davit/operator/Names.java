@@ -1,5 +1,6 @@
 package io.davit.operator;
 
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -11,18 +12,37 @@ final class Names {
     private static final int LIMIT = 63;
     private static final int HASH = 10;
 
+    /** The controllers of StatefulSets and CronJobs append up to 11 characters, and use the result as a label value. */
+    private static final int SUFFIXED_LIMIT = 52;
+
     private Names() {}
 
     /** The text itself if it fits, otherwise its beginning and a hash of the whole. */
     static String shortened(String text) {
-        if (text.length() <= LIMIT) {
-            return text;
-        }
-        String start = text.substring(0, LIMIT - HASH - 1);
+        return text.length() <= LIMIT ? text : hashed(text, text, LIMIT);
+    }
+
+    /** The name itself if it is valid for the kind, otherwise its beginning without dots and a hash of the whole. */
+    static String fitted(String name, Class<? extends HasMetadata> kind) {
+        return switch (HasMetadata.getFullResourceName(kind)) {
+            case "services", "namespaces" -> label(name, LIMIT);
+            case "statefulsets.apps" -> label(name, SUFFIXED_LIMIT);
+            case "cronjobs.batch" -> name.length() <= SUFFIXED_LIMIT ? name : hashed(name, name, SUFFIXED_LIMIT);
+            case "jobs.batch" -> shortened(name);
+            default -> name;
+        };
+    }
+
+    private static String label(String name, int limit) {
+        return name.length() <= limit && name.indexOf('.') < 0 ? name : hashed(name.replace('.', '-'), name, limit);
+    }
+
+    private static String hashed(String readable, String whole, int limit) {
+        String start = readable.substring(0, Math.min(readable.length(), limit - HASH - 1));
         while (!Character.isLetterOrDigit(start.charAt(start.length() - 1))) {
             start = start.substring(0, start.length() - 1);
         }
-        return start + "-" + hash(text);
+        return start + "-" + hash(whole);
     }
 
     private static String hash(String text) {

@@ -22,6 +22,16 @@ public final class Resources {
     }
 
     /**
+     * The default name of a {@link Desired} object of this kind. It has at most 52 characters for a StatefulSet or CronJob and 63 for a Job,
+     * Service or Namespace, and no dots where the kind forbids them.
+     *
+     * @param part empty for none
+     */
+    public static String name(HasMetadata object, String part, Class<? extends HasMetadata> kind) {
+        return Names.fitted(part.isEmpty() ? name(object) : name(object, part), kind);
+    }
+
+    /**
      * Labels for the pods of this resource and no others, for use in selectors: {@code app.kubernetes.io/name}, the kind in lower case, and
      * {@code app.kubernetes.io/instance}, the resource's name. Selectors are immutable, so these labels never change.
      */

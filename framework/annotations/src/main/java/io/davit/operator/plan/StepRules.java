@@ -1,5 +1,6 @@
 package io.davit.operator.plan;
 
+import io.davit.operator.Desired;
 import io.davit.operator.Ready;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -58,6 +59,7 @@ final class StepRules {
             case DESIRED -> {
                 returnsAKind(step);
                 part(step);
+                cascade(step);
             }
             case EXTERNAL -> external(step);
             case REPORTED -> {
@@ -95,6 +97,12 @@ final class StepRules {
         if (!part.isEmpty() && !PART.matcher(part).matches()) {
             mistakes.add("%s: '%s' is a suffix of names; use at most 30 lower case letters, digits and '-'"
                     .formatted(at(step), part));
+        }
+    }
+
+    private void cascade(Step step) {
+        if (step.desired().cascade() != Desired.Cascade.AUTO && !step.desired().recreate()) {
+            mistakes.add(at(step) + ": cascade applies to recreation only; add recreate = true");
         }
     }
 

@@ -4,16 +4,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.operator.Cleanup;
 import io.davit.operator.Desired;
+import io.davit.operator.External;
 import io.davit.operator.Operator;
 import io.davit.operator.runtime.cluster.OperatorCluster;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.Namespaced;
 import io.fabric8.kubernetes.client.CustomResource;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.model.annotation.Group;
 import io.fabric8.kubernetes.model.annotation.Version;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -39,6 +45,28 @@ class StandbyTest {
 
         @Cleanup
         void putOut(Lamp lamp) {}
+    }
+
+    @Operator(name = "dimmers")
+    static class Dimmers {
+        final CountDownLatch begun = new CountDownLatch(1);
+        final CountDownLatch interrupted = new CountDownLatch(1);
+        final AtomicBoolean continued = new AtomicBoolean();
+
+        @External(keep = true)
+        void dim(Lamp lamp) {
+            begun.countDown();
+            try {
+                new CountDownLatch(1).await();
+            } catch (InterruptedException e) {
+                interrupted.countDown();
+            }
+        }
+
+        @External(keep = true)
+        void switchOff(Lamp lamp) {
+            continued.set(true);
+        }
     }
 
     private static final String[] ELECTION = {
@@ -90,6 +118,30 @@ class StandbyTest {
 
             apply("red", "red", "yes");
             server.await(ConfigMap.class, "red", any -> true);
+        }
+    }
+
+    @Test
+    void stopsExternalWorkWhenTheLeaseIsLost() throws Exception {
+        try (ConfigurableApplicationContext application = server.run(List.of(Dimmers.class), ELECTION)) {
+            Dimmers dimmers = application.getBean(Dimmers.class);
+            apply("white", "white", "yes");
+            assertThat(dimmers.begun.await(30, TimeUnit.SECONDS)).isTrue();
+
+            server.client()
+                    .leases()
+                    .inNamespace("default")
+                    .resources()
+                    .forEach(lease -> lease.patch(
+                            PatchContext.of(PatchType.JSON_MERGE),
+                            "{\"spec\":{\"holderIdentity\":\"other\",\"leaseDurationSeconds\":600}}"));
+
+            assertThat(dimmers.interrupted.await(30, TimeUnit.SECONDS)).isTrue();
+            TestServer.await(
+                    "the reconcile has ended",
+                    () -> application.getBean(Operators.class).clusters().stream()
+                            .allMatch(cluster -> cluster.running() == 0));
+            assertThat(dimmers.continued).isFalse();
         }
     }
 

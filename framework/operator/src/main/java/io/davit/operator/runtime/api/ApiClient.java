@@ -3,6 +3,7 @@ package io.davit.operator.runtime.api;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.DeleteOptions;
+import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.PartialObjectMetadata;
@@ -120,6 +121,27 @@ public final class ApiClient {
             if (!isGone(object, e)) {
                 throw e;
             }
+        }
+    }
+
+    /**
+     * Deletes the object only if it has not changed since it was read. It may be gone already.
+     *
+     * @return false if it has changed, so that the reason to delete it may no longer hold
+     */
+    public boolean deleteUnchanged(HasMetadata object, DeletionPropagation propagation) {
+        ObjectMeta meta = object.getMetadata();
+        DeleteOptions options = new DeleteOptions();
+        options.setPropagationPolicy(propagation.toString());
+        options.setPreconditions(new Preconditions(meta.getResourceVersion(), meta.getUid()));
+        try {
+            tell("DELETE", Kind.of(object).path(meta.getNamespace(), meta.getName()), JSON, options);
+            return true;
+        } catch (KubernetesClientException e) {
+            if (e.getCode() != 404 && e.getCode() != 409) {
+                throw e;
+            }
+            return e.getCode() == 404;
         }
     }
 

@@ -1,7 +1,5 @@
 package io.davit.operator.runtime.apply;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.operator.Waiting;
 import io.davit.operator.runtime.api.ApiClient;
@@ -10,6 +8,7 @@ import io.davit.operator.runtime.api.Kind;
 import io.davit.operator.runtime.api.ObservedMeta;
 import io.davit.operator.runtime.watch.Key;
 import io.davit.operator.runtime.watch.Watched;
+import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.List;
@@ -35,9 +34,11 @@ public final class Applier {
     private final ApiClient api;
     private final Marks marks;
     private final ManifestWriter manifests;
+    private final Ownership ownership;
     private final Map<String, Settled> settled = new ConcurrentHashMap<>();
 
-    public Applier(ApiClient api, Marks marks) {
+    public Applier(ApiClient api, Marks marks, Ownership ownership) {
+        this.ownership = ownership;
         this.api = api;
         this.marks = marks;
         this.manifests = new ManifestWriter(api, marks);
@@ -49,25 +50,25 @@ public final class Applier {
      * @param decidedFrom what the method was given as its previous result, if the decision rests on it
      * @param method as messages name it
      */
-    @SuppressWarnings("unchecked")
     public <T extends HasMetadata> Applied<T> apply(
             T desired,
+            Key key,
             HasMetadata resource,
             Part part,
             @Nullable List<T> decidedFrom,
             String method,
             Watched<T> watched) {
         Kind<T> kind = Kind.of(desired);
-        Manifest manifest = manifests.write(desired, resource, part, method);
-        Key key = manifest.key();
-        String memory = kind.plural() + "/" + key;
         T present = watched.get(key).orElse(null);
+        Manifest manifest = manifests.write(desired, key, resource, part, present, method);
+        String memory = kind.plural() + "/" + key;
         if (present == null) {
-            T created = watched.write(key, () -> create(kind, manifest, resource));
+            T created = create(kind, manifest, resource, part, watched);
             remember(memory, manifest.digest(), digestOf(created), true);
             return new Applied<>(created, Applied.Outcome.CREATED, List.of());
         }
-        refuseDoomed(present, resource, watched);
+        requireUsable(present, resource, part, watched);
+
         if (isSettled(memory, manifest, present)) {
             return new Applied<>(present, Applied.Outcome.UNCHANGED, List.of());
         }
@@ -80,8 +81,26 @@ public final class Applier {
         if (before != null && before.isLoop(MOST_WRITES, System.nanoTime())) {
             throw new WriteLoop(cause(kind, manifest, before, fields, method));
         }
-        ObjectNode body = decidedFrom == null ? manifest.tree() : manifest.onlyIf(decidedVersion(decidedFrom, present));
-        T answer = watched.write(key, () -> change(kind, body, present, part, watched));
+        ObjectNode body =
+                decidedFrom == null ? manifest.onlyFor(present) : manifest.onlyIf(decidedVersion(decidedFrom, present));
+        T answer;
+        try {
+            answer = change(kind, body, present, watched);
+        } catch (KubernetesClientException e) {
+            Optional<String> strategy = StrategyChange.neededFor(e, manifest);
+            if (strategy.isPresent()) {
+                StrategyChange.perform(api, present, strategy.get(), manifest, marks.operator());
+                answer = change(kind, manifest.onlyFor(present), present, watched);
+            } else if (part.recreate() && Recreation.isForImmutableField(e)) {
+                Manifest replacement = manifests.write(desired, key, resource, part, null, method);
+                T created = recreate(kind, replacement, present, resource, part, watched);
+                remember(memory, replacement.digest(), digestOf(created), true);
+                return new Applied<>(created, Applied.Outcome.CREATED, fields);
+            } else {
+                throw e;
+            }
+        }
+
         boolean same = answer.getMetadata()
                 .getResourceVersion()
                 .equals(present.getMetadata().getResourceVersion());
@@ -89,11 +108,9 @@ public final class Applier {
         return new Applied<>(answer, same ? Applied.Outcome.UNCHANGED : Applied.Outcome.CHANGED, fields);
     }
 
-    /** Deletes an object that is no longer desired. */
+    /** Deletes an object that is no longer desired, unless it has changed since it was read. */
     public void delete(HasMetadata object, Watched<?> watched) {
-        if (object.getMetadata().getDeletionTimestamp() == null) {
-            watched.delete(object, () -> api.delete(object));
-        }
+        ownership.delete(object, DeletionPropagation.BACKGROUND, watched);
         forget(object);
     }
 
@@ -121,70 +138,89 @@ public final class Applier {
     }
 
     private <T extends HasMetadata> boolean matchesOnTheServer(Kind<T> kind, Manifest manifest, T present) {
-        T answer = api.apply(kind, manifest.tree(), marks.operator(), Mode.DRY_RUN);
-        return digestOf(answer) == digestOf(present)
-                && answer.getMetadata()
-                        .getResourceVersion()
-                        .equals(present.getMetadata().getResourceVersion());
-    }
-
-    private <T extends HasMetadata> T create(Kind<T> kind, Manifest manifest, HasMetadata resource) {
         try {
-            return api.apply(kind, manifest.onlyIf(NOTHING_EXISTS), marks.operator(), Mode.WRITE);
+            T answer = api.apply(kind, manifest.tree(), marks.operator(), Mode.DRY_RUN);
+            return digestOf(answer) == digestOf(present)
+                    && answer.getMetadata()
+                            .getResourceVersion()
+                            .equals(present.getMetadata().getResourceVersion());
         } catch (KubernetesClientException e) {
-            if (e.getCode() != 409) {
-                throw e;
-            }
-            Key key = manifest.key();
-            Optional<T> found = api.get(kind, key.namespace(), key.name());
-            Optional<T> ours = found.filter(it -> marks.resourceOf(it).equals(Optional.of(Key.of(resource))));
-            ours.ifPresent(it -> mark(kind, it, manifest));
-            if (found.isEmpty() || ours.isPresent()) {
-                throw new ChangedMeanwhile(kind.describe(key.namespace(), key.name()));
-            }
-            throw new Waiting(
-                    "Exists",
-                    "%s isn't %s %s's; delete it or choose another name"
-                            .formatted(
-                                    kind.describe(key.namespace(), key.name()),
-                                    resource.getKind(),
-                                    resource.getMetadata().getName()));
-        }
-    }
-
-    /** The watch shows marked objects only: one whose label somebody removed has to get it back to be seen. */
-    private <T extends HasMetadata> void mark(Kind<T> kind, T found, Manifest manifest) {
-        String label = marks.partLabel();
-        JsonNode part = manifest.tree().path("metadata").path("labels").path(label);
-        ObjectNode patch = JsonNodeFactory.instance.objectNode();
-        patch.putObject("metadata").putObject("labels").set(label, part);
-        api.merge(kind, found.getMetadata(), patch, marks.operator());
-    }
-
-    private <T extends HasMetadata> T change(Kind<T> kind, ObjectNode body, T present, Part part, Watched<T> watched) {
-        try {
-            return api.apply(kind, body, marks.operator(), Mode.WRITE);
-        } catch (KubernetesClientException e) {
-            if (e.getCode() == 409) {
-                throw new ChangedMeanwhile(Kind.describe(present));
-            }
-            if (e.getCode() == 422 && part.recreate()) {
-                delete(present, watched);
-                throw new Waiting(
-                        "Recreating", Kind.describe(present) + " is deleted to be created with a changed field");
+            if (e.getCode() == 422) {
+                return false; // the write handles it, as it does without a restart
             }
             throw e;
         }
     }
 
-    private void refuseDoomed(HasMetadata present, HasMetadata resource, Watched<?> watched) {
+    private <T extends HasMetadata> T create(
+            Kind<T> kind, Manifest manifest, HasMetadata resource, Part part, Watched<T> watched) {
+        Key key = manifest.key();
+        try {
+            return watched.write(
+                    key, () -> api.apply(kind, manifest.onlyIf(NOTHING_EXISTS), marks.operator(), Mode.WRITE));
+        } catch (KubernetesClientException e) {
+            if (e.getCode() != 409) {
+                throw e;
+            }
+            api.find(kind, key.namespace(), key.name()).ifPresent(found -> {
+                requireUsable(found, resource, part, watched);
+                // The watch shows labelled objects only: one whose label was removed has to get it back to be seen.
+                ownership.claim(found, resource, part, watched);
+            });
+            throw new ChangedMeanwhile(kind.describe(key.namespace(), key.name()));
+        }
+    }
+
+    private <T extends HasMetadata> T change(Kind<T> kind, ObjectNode body, T present, Watched<T> watched) {
+        try {
+            return watched.write(Key.of(present), () -> api.apply(kind, body, marks.operator(), Mode.WRITE));
+        } catch (KubernetesClientException e) {
+            boolean replaced = Recreation.causes(e).stream()
+                    .anyMatch(cause -> cause.getField().equals("metadata.uid"));
+            throw e.getCode() == 409 || replaced ? new ChangedMeanwhile(Kind.describe(present)) : e;
+        }
+    }
+
+    /** Creates the replacement at once where it can: the next reconcile no longer has the old object to take values from. */
+    private <T extends HasMetadata> T recreate(
+            Kind<T> kind, Manifest replacement, T present, HasMetadata resource, Part part, Watched<T> watched) {
+        Recreation.validate(api, kind, replacement);
+        ownership.confirm(resource);
+        ownership.delete(present, Recreation.propagation(part, replacement.tree(), api.tree(present)), watched);
+        try {
+            return create(kind, replacement, resource, part, watched);
+        } catch (Waiting terminating) {
+            throw new Waiting("Recreating", Kind.describe(present) + " is deleted to be created with a changed field");
+        }
+    }
+
+    /** Waits for an object that belongs to something else, or is about to be deleted. */
+    private void requireUsable(HasMetadata present, HasMetadata resource, Part part, Watched<?> watched) {
+        if (!marks.mayClaim(present, resource, part)) {
+            String remedy = marks.resourceOf(present)
+                    .map(other -> "it belongs to %s, so choose another name"
+                            .formatted(marks.resource().describe(other.namespace(), other.name())))
+                    .orElse("delete it or choose another name");
+            throw new Waiting(
+                    "Exists",
+                    "%s isn't %s %s's; %s"
+                            .formatted(
+                                    Kind.describe(present),
+                                    resource.getKind(),
+                                    resource.getMetadata().getName(),
+                                    remedy));
+        }
         if (marks.isLeftOver(present, resource)) {
-            delete(present, watched);
+            if (Marks.owners(present).size() == 1 && !marks.isKept(present, part)) {
+                ownership.confirm(resource);
+                delete(present, watched);
+            }
             throw new Waiting(
                     "Terminating",
-                    Kind.describe(present) + " is of a former resource of this name and is being deleted");
+                    Kind.describe(present)
+                            + " is owned by a former resource of this name and awaits garbage collection");
         }
-        if (present.getMetadata().getDeletionTimestamp() != null) {
+        if (present.isMarkedForDeletion()) {
             throw new Waiting("Terminating", Kind.describe(present) + " is being deleted");
         }
     }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.operator.runtime.api.Digest;
 import io.davit.operator.runtime.watch.Key;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +34,13 @@ record Manifest(ObjectNode tree, long digest) {
     ObjectNode onlyIf(String resourceVersion) {
         ObjectNode guarded = tree.deepCopy();
         ((ObjectNode) guarded.get("metadata")).put("resourceVersion", resourceVersion);
+        return guarded;
+    }
+
+    /** The same, to be rejected by the server if the object was deleted or replaced by another one of its name. */
+    ObjectNode onlyFor(HasMetadata present) {
+        ObjectNode guarded = tree.deepCopy();
+        guarded.withObjectProperty("metadata").put("uid", present.getMetadata().getUid());
         return guarded;
     }
 

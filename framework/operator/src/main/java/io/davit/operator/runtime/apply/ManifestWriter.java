@@ -1,5 +1,6 @@
 package io.davit.operator.runtime.apply;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.Kind;
@@ -8,6 +9,8 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Completes what a method returned: name, namespace, marks and ownership are the framework's to add. */
 final class ManifestWriter {
@@ -30,16 +33,23 @@ final class ManifestWriter {
         this.marks = marks;
     }
 
-    /** @param method as messages name it, such as {@code WebPages.html} */
-    Manifest write(HasMetadata object, HasMetadata resource, Part part, String method) {
+    /**
+     * @param present the object as it is on the server, if it exists
+     * @param method as messages name it, such as {@code WebPages.html}
+     */
+    Manifest write(
+            HasMetadata object,
+            Key key,
+            HasMetadata resource,
+            Part part,
+            @Nullable HasMetadata present,
+            String method) {
         Kind<?> kind = Kind.of(object);
         ObjectNode tree = api.tree(object);
         tree.remove("status");
         ObjectNode metadata = tree.withObjectProperty("metadata");
         metadata.remove(SET_BY_THE_SERVER);
-        if (!metadata.hasNonNull("name")) {
-            metadata.put("name", part.defaultName(resource));
-        }
+        metadata.put("name", key.name());
         if (kind.namespaced()) {
             String namespace = namespace(metadata, resource, part, method, kind);
             metadata.put("namespace", namespace);
@@ -47,12 +57,18 @@ final class ManifestWriter {
             metadata.remove("namespace");
         }
         metadata.withObjectProperty("labels").put(marks.partLabel(), part.name());
+        annotate(metadata, marks.annotations(key, resource, part, present));
         if (part.isOwned()) {
-            own(metadata, resource);
-        } else {
-            metadata.withObjectProperty("annotations")
-                    .put(marks.resourceAnnotation(), Key.of(resource).toString());
+            metadata.putArray("ownerReferences").add(api.valueTree(marks.ownerReference(resource)));
+        } else if (part.keep() && metadata.get("ownerReferences") instanceof ArrayNode owners) {
+            // An edited copy of the previous result may still have it.
+            owners.removeIf(owner -> owner.path("controller").asBoolean()
+                    && owner.path("uid").asText().equals(resource.getMetadata().getUid()));
+            if (owners.isEmpty()) {
+                metadata.remove("ownerReferences");
+            }
         }
+
         encodeTexts(tree);
         return Manifest.of(tree);
     }
@@ -73,15 +89,18 @@ final class ManifestWriter {
         return namespace;
     }
 
-    private void own(ObjectNode metadata, HasMetadata resource) {
-        metadata.putArray("ownerReferences")
-                .addObject()
-                .put("apiVersion", marks.resource().apiVersion())
-                .put("kind", marks.resource().name())
-                .put("name", resource.getMetadata().getName())
-                .put("uid", resource.getMetadata().getUid())
-                .put("controller", true)
-                .put("blockOwnerDeletion", true);
+    private static void annotate(ObjectNode metadata, Map<String, @Nullable String> marked) {
+        ObjectNode annotations = metadata.withObjectProperty("annotations");
+        marked.forEach((name, value) -> {
+            if (value == null) {
+                annotations.remove(name);
+            } else {
+                annotations.put(name, value);
+            }
+        });
+        if (annotations.isEmpty()) {
+            metadata.remove("annotations");
+        }
     }
 
     /** The server stores {@code stringData} as {@code data}; applied as such, it would differ from it for ever. */

@@ -1,13 +1,17 @@
 package io.davit.operator.runtime.apply;
 
+import io.davit.operator.Resources;
 import io.davit.operator.runtime.api.Kind;
 import io.davit.operator.runtime.watch.Key;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.OwnerReference;
+import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How an operator's objects are told from others: by a label with the part that they are, and by their resource, which is their controlling
@@ -27,43 +31,149 @@ public record Marks(String operator, Kind<?> resource) {
         return operator + "/resource";
     }
 
+    /** The annotation {@code <operator>/keep}: the operator never deletes this object as undesired. */
+    String keepAnnotation() {
+        return operator + "/keep";
+    }
+
+    /**
+     * The annotation {@code <operator>/origin}: {@code <resource name>/<object>}. It identifies the resource after the owner reference is lost.
+     * It names the object too, so that a copy under another name is not taken for a dependent.
+     */
+    String originAnnotation() {
+        return operator + "/origin";
+    }
+
     /** Selects the objects of this operator. */
     public String selector() {
         return partLabel();
     }
 
     public String partOf(HasMetadata object) {
-        Map<String, String> labels = object.getMetadata().getLabels();
-        return labels == null ? "" : Objects.requireNonNullElse(labels.get(partLabel()), "");
+        return Objects.requireNonNullElse(label(object), "");
     }
 
-    /** The resource for which an object was made. */
+    /** The resource for which an object was created. */
     public Optional<Key> resourceOf(HasMetadata object) {
-        Map<String, String> annotations = object.getMetadata().getAnnotations();
-        String named = annotations == null ? null : annotations.get(resourceAnnotation());
-        return named != null
-                ? Optional.of(Key.parse(named))
-                : ownerOf(object)
-                        .map(owner -> new Key(
-                                resource.namespaced() ? object.getMetadata().getNamespace() : null, owner.getName()));
+        String origin = annotation(object, originAnnotation());
+        String named = annotation(object, resourceAnnotation());
+        if (origin != null && !origin.equals(origin(resourceName(origin), Key.of(object), named == null))) {
+            return Optional.empty();
+        }
+        if (named != null) {
+            return Optional.of(Key.parse(named));
+        }
+        Optional<String> name = controllerOf(object).isPresent()
+                ? ownerOf(object).map(OwnerReference::getName)
+                : Optional.ofNullable(origin).map(Marks::resourceName);
+        return name.map(
+                it -> new Key(resource.namespaced() ? object.getMetadata().getNamespace() : null, it));
+    }
+
+    /** Whether the object is the resource's, or an orphan that the resource may adopt because this part asks for its name. */
+    public boolean mayClaim(HasMetadata object, HasMetadata claimant, Part part) {
+        Optional<Key> known = resourceOf(object);
+        if (known.isPresent()) {
+            return known.get().equals(Key.of(claimant));
+        }
+        String origin = annotation(object, originAnnotation());
+        return (controllerOf(object).isEmpty() || isOwnedBy(object, claimant))
+                && part.name().equals(label(object))
+                && (origin == null || resourceName(origin).equals(Resources.name(claimant)));
+    }
+
+    /** Whether this very resource is the object's controlling owner. */
+    public boolean isOwnedBy(HasMetadata object, HasMetadata owner) {
+        return ownerOf(object)
+                .filter(it -> it.getUid().equals(owner.getMetadata().getUid()))
+                .isPresent();
+    }
+
+    /** Whether the object was created without an owner reference, so that garbage collection does not delete it. */
+    public boolean isUnowned(HasMetadata object) {
+        return annotation(object, resourceAnnotation()) != null;
+    }
+
+    /**
+     * Whether the object must stay even if it is not desired. An unowned object without an origin predates the record of {@code keep}, so it
+     * counts as kept unless its method still exists and would have created it as it is without {@code keep}.
+     *
+     * @param part of the method that returns such objects today; null if there is none
+     */
+    public boolean isKept(HasMetadata object, @Nullable Part part) {
+        if ("true".equals(annotation(object, keepAnnotation())) || (part != null && part.keep())) {
+            return true;
+        }
+        return isUnowned(object) && annotation(object, originAnnotation()) == null && (part == null || part.isOwned());
     }
 
     /** Whether the object was made for a former resource of the same name, and only waits for garbage collection. */
     boolean isLeftOver(HasMetadata object, HasMetadata present) {
-        return ownerOf(object)
-                .filter(owner -> !owner.getUid().equals(present.getMetadata().getUid()))
-                .isPresent();
+        return ownerOf(object).isPresent() && !isOwnedBy(object, present);
+    }
+
+    /**
+     * The annotations that an object should have; a null value for one that it must not have.
+     *
+     * @param present if it exists. An owned object is not changed only to add an origin: pod templates may contain its version or checksum.
+     */
+    Map<String, @Nullable String> annotations(Key object, HasMetadata of, Part part, @Nullable HasMetadata present) {
+        boolean staysAsItIs = part.isOwned()
+                && present != null
+                && isOwnedBy(present, of)
+                && annotation(present, originAnnotation()) == null;
+        Map<String, @Nullable String> annotations = new LinkedHashMap<>();
+        annotations.put(resourceAnnotation(), part.isOwned() ? null : Key.of(of).toString());
+        annotations.put(keepAnnotation(), part.keep() ? "true" : null);
+        annotations.put(originAnnotation(), staysAsItIs ? null : origin(Resources.name(of), object, part.isOwned()));
+        return annotations;
+    }
+
+    OwnerReference ownerReference(HasMetadata owner) {
+        return new OwnerReferenceBuilder()
+                .withApiVersion(resource.apiVersion())
+                .withKind(resource.name())
+                .withName(Resources.name(owner))
+                .withUid(owner.getMetadata().getUid())
+                .withController(true)
+                .withBlockOwnerDeletion(true)
+                .build();
+    }
+
+    @Nullable
+    String label(HasMetadata object) {
+        Map<String, String> labels = object.getMetadata().getLabels();
+        return labels == null ? null : labels.get(partLabel());
+    }
+
+    static @Nullable String annotation(HasMetadata object, String name) {
+        Map<String, String> annotations = object.getMetadata().getAnnotations();
+        return annotations == null ? null : annotations.get(name);
+    }
+
+    static List<OwnerReference> owners(HasMetadata object) {
+        return Objects.requireNonNullElse(object.getMetadata().getOwnerReferences(), List.of());
+    }
+
+    /** The namespace is omitted where it is always the resource's, so that both can be restored into another one. */
+    private String origin(String resourceName, Key object, boolean owned) {
+        return resourceName + "/" + (owned && resource.namespaced() ? object.name() : object.toString());
+    }
+
+    private static String resourceName(String origin) {
+        return origin.substring(0, Math.max(0, origin.indexOf('/')));
+    }
+
+    private static Optional<OwnerReference> controllerOf(HasMetadata object) {
+        return owners(object).stream()
+                .filter(owner -> Boolean.TRUE.equals(owner.getController()))
+                .findFirst();
     }
 
     private Optional<OwnerReference> ownerOf(HasMetadata object) {
-        List<OwnerReference> owners = object.getMetadata().getOwnerReferences();
-        return owners == null
-                ? Optional.empty()
-                : owners.stream()
-                        .filter(owner -> Boolean.TRUE.equals(owner.getController())
-                                && owner.getKind().equals(resource.name())
-                                && group(owner.getApiVersion()).equals(group(resource.apiVersion())))
-                        .findFirst();
+        return controllerOf(object)
+                .filter(owner -> owner.getKind().equals(resource.name())
+                        && group(owner.getApiVersion()).equals(group(resource.apiVersion())));
     }
 
     private static String group(String apiVersion) {

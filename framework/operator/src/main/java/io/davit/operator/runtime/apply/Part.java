@@ -7,31 +7,42 @@ import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.watch.Key;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
+import java.util.function.Predicate;
 
 /**
- * What is said of the objects that one method makes.
+ * The settings of the objects that one method returns.
  *
  * @param name empty where the resource has only one part of the kind
  * @param isOwned whether the resource is their owner
  */
-public record Part(String name, boolean isOwned, boolean anyNamespace, boolean recreate) {
+public record Part(
+        String name, boolean isOwned, boolean anyNamespace, boolean keep, boolean recreate, Desired.Cascade cascade) {
 
     public static Part of(OperatorPlan plan, Step step) {
         Desired desired = step.desired();
         return new Part(
-                desired.value(), plan.isOwned(step), desired.anyNamespace() || !plan.namespaced(), desired.recreate());
+                desired.value(),
+                plan.isOwned(step),
+                desired.anyNamespace() || !plan.namespaced(),
+                desired.keep(),
+                desired.recreate(),
+                desired.cascade());
     }
 
-    /** The key that a returned object will have. */
-    public Key keyOf(HasMetadata object, HasMetadata resource) {
+    /**
+     * The key that a returned object will have.
+     *
+     * @param exists whether the resource has an object with this key: it keeps a default name that was not fitted to its kind
+     */
+    public Key keyOf(HasMetadata object, HasMetadata resource, Predicate<Key> exists) {
         ObjectMeta given = object.getMetadata() == null ? new ObjectMeta() : object.getMetadata();
-        String namespace = given.getNamespace() == null ? resource.getMetadata().getNamespace() : given.getNamespace();
-        return new Key(
-                OperatorPlan.isNamespaced(object.getClass()) ? namespace : null,
-                given.getName() == null ? defaultName(resource) : given.getName());
-    }
-
-    String defaultName(HasMetadata resource) {
-        return name.isEmpty() ? Resources.name(resource) : Resources.name(resource, name);
+        String home = given.getNamespace() == null ? resource.getMetadata().getNamespace() : given.getNamespace();
+        String namespace = OperatorPlan.isNamespaced(object.getClass()) ? home : null;
+        if (given.getName() != null) {
+            return new Key(namespace, given.getName());
+        }
+        Key fitted = new Key(namespace, Resources.name(resource, name, object.getClass()));
+        Key plain = new Key(namespace, name.isEmpty() ? Resources.name(resource) : Resources.name(resource, name));
+        return plain.equals(fitted) || exists.test(plain) ? plain : fitted;
     }
 }

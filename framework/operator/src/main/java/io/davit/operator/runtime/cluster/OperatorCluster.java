@@ -6,6 +6,7 @@ import io.davit.operator.runtime.api.KubernetesJson;
 import io.davit.operator.runtime.controller.RunningController;
 import io.davit.operator.runtime.event.EventRecorder;
 import io.davit.operator.runtime.explain.Explanations;
+import io.davit.operator.runtime.lead.LeaderCalls;
 import io.davit.operator.runtime.lead.LeaderElection;
 import io.davit.operator.runtime.lead.LeaderWrites;
 import io.davit.operator.runtime.lead.Leadership;
@@ -32,6 +33,7 @@ public final class OperatorCluster implements AutoCloseable {
     private final KubernetesClient client;
     private final Settings settings;
     private final Leadership leadership;
+    private final LeaderCalls asLeader;
     private final Turns turns;
     private final Watches watches;
     private final PlainReconcilers plain;
@@ -67,6 +69,7 @@ public final class OperatorCluster implements AutoCloseable {
                         this::lead,
                         this::follow))
                 .orElseGet(() -> Leadership.alone(this::lead));
+        this.asLeader = new LeaderCalls(leadership::isLeading);
         KubernetesClient leading = ClientVariant.of(client, "leader", new LeaderWrites(leadership));
         ApiClient api = new ApiClient(leading, json, settings.requestTimeout());
         this.watches = new Watches(api);
@@ -75,6 +78,7 @@ public final class OperatorCluster implements AutoCloseable {
         EventRecorder events = new EventRecorder(api, clock);
         Shared shared = new Shared(
                 api,
+                asLeader,
                 watches,
                 turns,
                 events,
@@ -177,6 +181,7 @@ public final class OperatorCluster implements AutoCloseable {
         operators.forEach(RunningOperator::close);
         controllers.forEach(RunningController::close);
         plain.close();
+        asLeader.interruptAll();
         leadership.close();
         watches.close();
         gauges.close();
@@ -193,6 +198,7 @@ public final class OperatorCluster implements AutoCloseable {
     private void follow() {
         turns.close();
         operators.forEach(RunningOperator::follow);
+        asLeader.interruptAll();
         plain.follow();
     }
 }

@@ -1,5 +1,6 @@
 package io.davit.operator.runtime.controller;
 
+import io.davit.operator.runtime.event.Credentials;
 import io.davit.operator.runtime.lead.NotLeadingException;
 import io.davit.operator.runtime.metrics.QueueMeters;
 import io.davit.operator.runtime.metrics.Telemetry;
@@ -81,10 +82,17 @@ final class ControllerLoop implements AutoCloseable {
             next.after().ifPresentOrElse(time -> alarms.set(key, end.plus(time)), () -> alarms.clear(key));
         } catch (NotLeadingException e) {
             alarms.set(key, clock.now().plus(SOON));
-        } catch (Exception e) {
+        } catch (OutOfMemoryError e) {
+            throw e;
+        } catch (Exception | Error e) {
             meters.retried();
             Duration pause = backoff.next(key);
-            LOG.warn("{}: {} is tried again in {} ms: {}", name, key, pause.toMillis(), e.toString());
+            LOG.warn(
+                    "{}: {} is tried again in {} ms: {}",
+                    name,
+                    key,
+                    pause.toMillis(),
+                    Credentials.redact(e.toString()));
             LOG.debug("{}: {}", name, key, e);
             alarms.set(key, clock.now().plus(pause));
         }

@@ -27,6 +27,7 @@ public final class EventRecorder {
 
     private static final Logger LOG = LoggerFactory.getLogger(EventRecorder.class);
     private static final int LONGEST_MESSAGE = 1024;
+    private static final int LONGEST_NAME = 253;
     private static final Kind<Event> KIND = Kind.of(Event.class);
 
     private final ApiClient api;
@@ -65,7 +66,9 @@ public final class EventRecorder {
     }
 
     private void record(String subject, HasMetadata about, String operator, Type type, String reason, String message) {
-        String text = message.length() <= LONGEST_MESSAGE ? message : message.substring(0, LONGEST_MESSAGE - 1) + "…";
+        String redacted = Credentials.redact(message);
+        String text =
+                redacted.length() <= LONGEST_MESSAGE ? redacted : redacted.substring(0, LONGEST_MESSAGE - 1) + "…";
         said.next(subject, type + " " + reason + " " + text)
                 .map(counted -> event(about, operator, type, reason, text, counted))
                 .filter(event -> !queue.add(() -> send(event)))
@@ -79,7 +82,7 @@ public final class EventRecorder {
         return new EventBuilder()
                 .withNewMetadata()
                 .withNamespace(namespace)
-                .withName(about.getMetadata().getName() + "." + Long.toHexString(first))
+                .withName(name(about.getMetadata().getName(), "." + Long.toHexString(first)))
                 .endMetadata()
                 .withNewInvolvedObject()
                 .withApiVersion(about.getApiVersion())
@@ -103,6 +106,11 @@ public final class EventRecorder {
                 .withReportingComponent(operator)
                 .withReportingInstance(said.instance())
                 .build();
+    }
+
+    private static String name(String object, String suffix) {
+        int room = LONGEST_NAME - suffix.length();
+        return (object.length() <= room ? object : object.substring(0, room).replaceFirst("[.-]+$", "")) + suffix;
     }
 
     /** A new one is created, which is far less work for the server than to apply it. */

@@ -39,6 +39,7 @@ public final class LeaderElection implements Leadership {
     private final Runnable onStart;
     private final Runnable onStop;
     private final Thread thread;
+    private final Thread watchdog;
 
     private @Nullable String seen;
     private long seenAt;
@@ -70,6 +71,7 @@ public final class LeaderElection implements Leadership {
         this.onStart = onStart;
         this.onStop = onStop;
         this.thread = Thread.ofPlatform().daemon().name("leader-election").unstarted(this::run);
+        this.watchdog = Thread.ofPlatform().daemon().name("leader-deadline").unstarted(this::watchDeadline);
     }
 
     /** A renewal without an answer must leave time for another one. */
@@ -87,6 +89,7 @@ public final class LeaderElection implements Leadership {
     @Override
     public void start() {
         thread.start();
+        watchdog.start();
     }
 
     /** Whether this replica may act, now. */
@@ -99,6 +102,7 @@ public final class LeaderElection implements Leadership {
     @Override
     public void close() {
         closed = true;
+        watchdog.interrupt();
         thread.interrupt();
         try {
             thread.join(times.renewDeadline());
@@ -119,18 +123,38 @@ public final class LeaderElection implements Leadership {
         }
     }
 
+    /** Ends the leadership at the renew deadline: a request that hangs may outlast the Lease itself. */
+    private void watchDeadline() {
+        while (!closed) {
+            expire();
+            Duration left = times.renewDeadline().minusNanos(nanos.getAsLong() - renewedAt);
+            pause(leading ? left : times.retry());
+        }
+    }
+
+    private synchronized void expire() {
+        if (!isLeading()) {
+            lost("the Lease could not be renewed in time");
+        }
+    }
+
+    private synchronized void renewed(long at) {
+        expire(); // after a pause of this process, another replica may have led meanwhile
+        renewedAt = at;
+        if (!leading) {
+            leading = true;
+            LOG.info("{} leads now: it holds the Lease {}/{}", identity, namespace, name);
+            onStart.run();
+        }
+    }
+
     /** One try to get the Lease or to renew it. */
     void tryOnce() {
         long began = nanos.getAsLong();
         try {
             if (acquireOrRenew()) {
-                renewedAt = began;
                 lastProblem = null;
-                if (!leading) {
-                    leading = true;
-                    LOG.info("{} leads now: it holds the Lease {}/{}", identity, namespace, name);
-                    onStart.run();
-                }
+                renewed(began);
                 return;
             }
             lost("another replica holds the Lease");
@@ -138,9 +162,7 @@ public final class LeaderElection implements Leadership {
             if (!closed) {
                 tell(e);
             }
-            if (!isLeading()) {
-                lost("the Lease could not be renewed");
-            }
+            expire();
         }
     }
 
@@ -207,7 +229,7 @@ public final class LeaderElection implements Leadership {
         }
     }
 
-    private void lost(String why) {
+    private synchronized void lost(String why) {
         if (leading) {
             leading = false;
             LOG.info("{} no longer leads: {}", identity, why);

@@ -5,7 +5,10 @@ import io.davit.operator.Progress;
 import io.davit.operator.plan.Input;
 import io.davit.operator.plan.Shape.Many;
 import io.davit.operator.plan.Step;
+import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.runtime.api.DeepCopy;
 import io.davit.operator.runtime.api.Kind;
+import io.davit.operator.runtime.api.ObservedMeta;
 import io.davit.operator.runtime.status.Problem;
 import io.davit.operator.runtime.status.Problem.Severity;
 import io.davit.operator.runtime.status.Readiness;
@@ -38,6 +41,7 @@ final class Arguments {
         }
     }
 
+    private final ApiClient api;
     private final HasMetadata resource;
     private final Now now;
     private final Map<String, Result> results;
@@ -47,7 +51,13 @@ final class Arguments {
      * @param results of the methods that ran, by name
      * @param present what a method made before, and is there now
      */
-    Arguments(HasMetadata resource, Now now, Map<String, Result> results, Function<String, List<?>> present) {
+    Arguments(
+            ApiClient api,
+            HasMetadata resource,
+            Now now,
+            Map<String, Result> results,
+            Function<String, List<?>> present) {
+        this.api = api;
         this.resource = resource;
         this.now = now;
         this.results = results;
@@ -62,12 +72,25 @@ final class Arguments {
                 case Input.Time ignored -> now;
                 case Input.Progress ignored -> (Progress<Object>) soFar -> {};
                 case Input.Asked ignored -> throw new IllegalStateException(step + " is for the API server to ask");
-                case Input.Previous previous -> container(present.apply(step.name()), previous.many());
+                case Input.Previous previous -> copies(present.apply(step.name()), previous.many());
                 case Input.Result given -> result(step, given);
             };
         }
         UnreadableObjects.reject(Arrays.asList(arguments));
         return arguments;
+    }
+
+    /** False if an {@code Optional} argument is empty because its method failed or has not finished, not because there is nothing. */
+    boolean areKnown(Step step, Object[] arguments) {
+        for (int i = 0; i < arguments.length; i++) {
+            if (step.inputs().get(i) instanceof Input.Result given
+                    && results.get(given.step()) instanceof Result.None(Problem cause)
+                    && !cause.reason().equals("Missing")
+                    && arguments[i].equals(Optional.empty())) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** The same arguments for a method in the background. */
@@ -97,6 +120,7 @@ final class Arguments {
         Result result = results.get(input.step());
         return switch (result) {
             case Result.Objects objects -> {
+                UnreadableObjects.reject(objects.objects());
                 refuseUnready(step, input, objects.objects());
                 yield one(step, input, objects.objects());
             }
@@ -106,9 +130,9 @@ final class Arguments {
             case Result.Value(Object value) when value != null -> value;
             case Result.Value ignored -> throw new NotYet(waiting(step, "Waiting", "waits for " + input.step()));
             case Result.None ignored
-            when input.many() == Many.OPTIONAL -> container(present.apply(input.step()), Many.OPTIONAL);
+            when input.many() == Many.OPTIONAL -> copies(present.apply(input.step()), Many.OPTIONAL);
             case Result.None(Problem cause) -> throw new NotYet(cause);
-            case null -> container(present.apply(input.step()), input.many());
+            case null -> copies(present.apply(input.step()), input.many());
         };
     }
 
@@ -116,7 +140,19 @@ final class Arguments {
         if (input.many() == Many.ONE && objects.isEmpty()) {
             throw new NotYet(waiting(step, "Missing", "waits for " + input.step()));
         }
-        return container(objects, input.many());
+        return copies(objects, input.many());
+    }
+
+    /** Objects from the cache are copied. */
+    private Object copies(List<?> objects, Many many) {
+        return container(
+                objects.stream()
+                        .<Object>map(each ->
+                                each instanceof HasMetadata object && object.getMetadata() instanceof ObservedMeta
+                                        ? DeepCopy.of(api, object)
+                                        : each)
+                        .toList(),
+                many);
     }
 
     private static Object container(List<?> objects, Many many) {
@@ -131,10 +167,9 @@ final class Arguments {
         if (input.ready()) {
             for (Object each : objects) {
                 if (each instanceof HasMetadata object) {
-                    Optional<String> missing = Readiness.missing(object);
-                    if (missing.isPresent()) {
-                        throw new NotYet(waiting(
-                                step, "Progressing", "waits for " + Kind.describe(object) + ": " + missing.get()));
+                    Optional<Problem> unready = Readiness.problem(step.name(), "waits for ", object);
+                    if (unready.isPresent()) {
+                        throw new NotYet(unready.get());
                     }
                 }
             }

@@ -95,9 +95,11 @@ final class BackgroundWork {
 
     /** Ends all work for a resource; false if some of it does not listen. */
     boolean end(Key resource) {
-        return end(works.values().stream()
-                .filter(work -> work.id.resource().equals(resource))
-                .toList());
+        return end(
+                works.values().stream()
+                        .filter(work -> work.id.resource().equals(resource))
+                        .toList(),
+                PATIENCE);
     }
 
     /** Lets work begin again after {@link #endAll}. */
@@ -108,12 +110,18 @@ final class BackgroundWork {
     /** Ends all work, and lets none begin. */
     void endAll() {
         closed = true;
-        end(List.copyOf(works.values()));
+        end(List.copyOf(works.values()), PATIENCE);
     }
 
-    private boolean end(Collection<Work> ending) {
+    /** The same without waiting, so that work that ignores the interrupt does not delay the interrupts of others. */
+    void interruptAll() {
+        closed = true;
+        end(List.copyOf(works.values()), Duration.ZERO);
+    }
+
+    private boolean end(Collection<Work> ending, Duration patience) {
         ending.forEach(Work::interrupt);
-        long until = System.nanoTime() + PATIENCE.toNanos();
+        long until = System.nanoTime() + patience.toNanos();
         boolean all = true;
         for (Work work : ending) {
             if (work.endsBefore(until)) {

@@ -2,9 +2,10 @@ package io.davit.operator.runtime.reconcile;
 
 import io.davit.operator.Now;
 import io.davit.operator.Waiting;
-import io.davit.operator.plan.Role;
 import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.api.Kind;
+import io.davit.operator.runtime.api.LiveMetadata;
+import io.davit.operator.runtime.api.ObservedMeta;
 import io.davit.operator.runtime.apply.ChangedMeanwhile;
 import io.davit.operator.runtime.explain.Explanation.Action;
 import io.davit.operator.runtime.lead.NotLeadingException;
@@ -16,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What is left to do for a resource that is being deleted, or that no longer matches the operator's selector: the cleanup until it succeeds,
@@ -51,7 +53,7 @@ final class Departure<P extends HasMetadata> {
                     .filter(any -> finalizer.isOn(resource))
                     .ifPresent(step -> cleanUp(step, resource, now, problems, actions));
             if (problems.all().isEmpty()) {
-                deleteObjects(key, stays, problems, actions);
+                delete(deletable(key, stays ? resource : null), problems, actions);
             }
             if (problems.all().isEmpty() && finalizer.isOn(resource)) {
                 written = finalizer.remove(resource);
@@ -62,7 +64,7 @@ final class Departure<P extends HasMetadata> {
             operator.related().forget(key);
         } else if (!stays) {
             written = operator.status()
-                    .write(resource, null, List.of(), problems.all(), now.instant())
+                    .write(resource, null, List.of(), problems.all(), now.instant(), problems::addRetried)
                     .orElse(null);
         }
         return new Reconciled<>(
@@ -75,18 +77,35 @@ final class Departure<P extends HasMetadata> {
                 problems.retryAfter().orElse(null));
     }
 
-    /** What is left of a resource that is gone without its finalizer having been respected. */
+    /**
+     * Deletes what is left of a resource that is gone without its finalizer having been respected.
+     *
+     * <p>Objects that the operator never applied stay: they come from a backup, whose resource may be restored next.
+     */
     void sweep(Key key) {
         operator.background().end(key);
         operator.external().forget(key);
         operator.related().forget(key);
-        deleteObjects(
-                key, false, new Problems(operator.kind().describe(key.namespace(), key.name())), new ArrayList<>());
+        List<? extends HasMetadata> left = deletable(key, null).stream()
+                .filter(object -> object.getMetadata() instanceof ObservedMeta meta && meta.appliedDigest() != 0)
+                .toList();
+        if (!left.isEmpty()
+                && LiveMetadata.of(operator.api(), operator.kind(), key.namespace(), key.name())
+                        .isEmpty()) {
+            left.forEach(
+                    object -> operator.applier().delete(object, operator.own().of(object.getClass())));
+        }
     }
 
     private void cleanUp(Step step, P resource, Now now, Problems problems, List<Action> actions) {
+        P complete = Specs.withDefaults(operator, resource, problems);
+        if (complete == null) {
+            return;
+        }
         try {
-            Arguments arguments = new Arguments(resource, now, Map.of(), method -> present(resource, method));
+            Arguments arguments =
+                    new Arguments(operator.api(), complete, now, Map.of(), method -> present(complete, method));
+
             operator.methods().call(step, arguments.of(step));
             actions.add(new Action(step.name(), "called", operator.methods().describe(step), List.of()));
         } catch (ChangedMeanwhile | NotLeadingException e) {
@@ -132,36 +151,22 @@ final class Departure<P extends HasMetadata> {
         }
     }
 
-    private void deleteObjects(Key key, boolean stays, Problems problems, List<Action> actions) {
-        operator.own()
+    /** @param owner the resource, if what it owns is to be deleted too */
+    private List<? extends HasMetadata> deletable(Key key, @Nullable P owner) {
+        return operator.own()
                 .all(key)
-                .filter(object -> stays ? !isKept(object) : isOrphaned(object))
-                .forEach(object -> {
-                    try {
-                        operator.applier().delete(object, operator.own().of(object.getClass()));
-                        actions.add(new Action("deletion", "deleted", Kind.describe(object), List.of()));
-                    } catch (KubernetesClientException e) {
-                        problems.thrown("deletion", e);
-                    }
-                });
+                .filter(object -> operator.isDeletable(object, owner))
+                .toList();
     }
 
-    private boolean isKept(HasMetadata object) {
-        return maker(object).filter(step -> step.desired().keep()).isPresent();
-    }
-
-    /** Whether the resource is not its owner, and nobody else deletes it. */
-    private boolean isOrphaned(HasMetadata object) {
-        return maker(object)
-                .filter(step -> step.desired().keep() || operator.plan().isOwned(step))
-                .isEmpty();
-    }
-
-    private Optional<Step> maker(HasMetadata object) {
-        return operator.plan()
-                .steps(Role.DESIRED)
-                .filter(step -> step.gives().type() == object.getClass()
-                        && step.desired().value().equals(operator.marks().partOf(object)))
-                .findFirst();
+    private void delete(List<? extends HasMetadata> objects, Problems problems, List<Action> actions) {
+        for (HasMetadata object : objects) {
+            try {
+                operator.applier().delete(object, operator.own().of(object.getClass()));
+                actions.add(new Action("deletion", "deleted", Kind.describe(object), List.of()));
+            } catch (KubernetesClientException e) {
+                problems.thrown("deletion", e);
+            }
+        }
     }
 }

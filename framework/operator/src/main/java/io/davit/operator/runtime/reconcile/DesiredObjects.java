@@ -1,8 +1,10 @@
 package io.davit.operator.runtime.reconcile;
 
+import io.davit.operator.Waiting;
 import io.davit.operator.plan.Input;
 import io.davit.operator.plan.Role;
 import io.davit.operator.plan.Step;
+import io.davit.operator.runtime.api.DeepCopy;
 import io.davit.operator.runtime.api.Kind;
 import io.davit.operator.runtime.api.ObservedMeta;
 import io.davit.operator.runtime.apply.Applied;
@@ -10,13 +12,13 @@ import io.davit.operator.runtime.apply.Part;
 import io.davit.operator.runtime.apply.UnusableResult;
 import io.davit.operator.runtime.explain.Explanation.Action;
 import io.davit.operator.runtime.status.Problem;
-import io.davit.operator.runtime.status.Problem.Severity;
 import io.davit.operator.runtime.status.Readiness;
 import io.davit.operator.runtime.watch.Key;
 import io.davit.operator.runtime.watch.Watched;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
@@ -33,7 +35,13 @@ final class DesiredObjects<P extends HasMetadata> {
     private final OperatorParts<P> operator;
     private final Key resource;
     private final List<Action> actions;
-    private final Map<Step, List<HasMetadata>> kept = new LinkedHashMap<>();
+    private final Map<Step, List<HasMetadata>> returned = new LinkedHashMap<>();
+
+    /** The method that returned each object, as messages name both. */
+    private final Map<String, String> claimants = new HashMap<>();
+
+    /** Methods whose result may lack objects only because one of their arguments was unavailable. */
+    private final Set<Step> uninformed = new HashSet<>();
 
     DesiredObjects(OperatorParts<P> operator, Key resource, List<Action> actions) {
         this.operator = operator;
@@ -41,63 +49,146 @@ final class DesiredObjects<P extends HasMetadata> {
         this.actions = actions;
     }
 
+    /** Adopts the resource's orphans and records {@code keep}, whether or not the methods can run. */
+    void claimExisting(P owner, Problems problems) {
+        operator.plan().steps(Role.DESIRED).forEach(step -> {
+            Part part = Part.of(operator.plan(), step);
+            for (HasMetadata object : operator.own().of(resource, step)) {
+                // A kept object loses that protection only when a method without keep returns it.
+                if (part.keep() || !operator.marks().isKept(object, part)) {
+                    try {
+                        claim(step, part, object, owner);
+                    } catch (KubernetesClientException e) {
+                        problems.thrown(step.name(), e);
+                    }
+                }
+            }
+        });
+    }
+
     /**
      * Calls the method and brings what it returns to the server.
      *
      * <p>A method that takes its own last result is called again after a change of it: only now can it say when, for instance, what it has just
      * made is to be renewed.
+     *
+     * @param informed false if an argument is empty because its method failed or has not finished: then nothing of this method is pruned
      */
-    List<HasMetadata> apply(Step step, P complete, Object[] arguments) throws Exception {
+    List<HasMetadata> apply(Step step, P owner, Object[] arguments, boolean informed) throws Exception {
+        if (!informed) {
+            uninformed.add(step);
+        }
         int writes = actions.size();
-        List<HasMetadata> made = applyOnce(step, complete, arguments);
-        return step.takesPrevious() && actions.size() > writes
-                ? applyOnce(step, complete, Arguments.withPrevious(step, arguments, made))
-                : made;
+        List<HasMetadata> made = applyOnce(step, owner, arguments);
+        if (step.takesPrevious() && actions.size() > writes) {
+            made = applyOnce(step, owner, withPrevious(step, arguments, made));
+        }
+        returned.put(step, made);
+        return made;
     }
 
-    private List<HasMetadata> applyOnce(Step step, P complete, Object[] arguments) throws Exception {
-        String method = operator.methods().describe(step);
+    private List<HasMetadata> applyOnce(Step step, P owner, Object[] given) throws Exception {
         Part part = Part.of(operator.plan(), step);
+        Object[] arguments = given;
+        Map<Key, HasMetadata> desired = call(step, part, owner, arguments);
+        if (claimAll(step, part, desired, owner) && step.takesPrevious()) {
+            // The method decided without an orphan, such as a Secret whose password it would keep.
+            arguments = withPrevious(step, given, operator.own().of(resource, step));
+            desired = call(step, part, owner, arguments);
+            claimAll(step, part, desired, owner);
+        }
+        Set<HasMetadata> previous = shared(step, arguments).keySet();
+        List<HasMetadata> decidedFrom = step.takesPrevious() ? List.copyOf(previous) : null;
+        List<HasMetadata> result = new ArrayList<>();
+        Waiting blocked = null;
+        for (Map.Entry<Key, HasMetadata> each : desired.entrySet()) {
+            HasMetadata object = each.getValue();
+            try {
+                result.add(
+                        previous.contains(object)
+                                ? object
+                                : applied(step, part, object, each.getKey(), owner, decidedFrom));
+            } catch (Waiting e) {
+                // One name that is taken does not hold up the other objects of a list.
+                blocked = blocked == null ? e : blocked;
+            }
+        }
+        if (blocked != null) {
+            throw blocked;
+        }
+        return result;
+    }
+
+    private Object[] withPrevious(Step step, Object[] arguments, List<? extends HasMetadata> previous) {
+        return Arguments.withPrevious(
+                step,
+                arguments,
+                previous.stream()
+                        .<HasMetadata>map(object -> DeepCopy.of(operator.api(), object))
+                        .toList());
+    }
+
+    /** What the method returns, by the keys that the objects will have. */
+    private Map<Key, HasMetadata> call(Step step, Part part, P owner, Object[] arguments) throws Exception {
+        String method = operator.methods().describe(step);
         IdentityHashMap<HasMetadata, Integer> shared = shared(step, arguments);
-        Object returned = operator.methods().call(step, arguments);
-        if (returned == null) {
+        Object result = operator.methods().call(step, arguments);
+        if (result == null) {
             throw returnedNull(method);
         }
-        shared.forEach((object, hash) -> refuseChanged(object, hash, method));
-        List<HasMetadata> result = new ArrayList<>();
-        Set<Key> names = new HashSet<>();
-        for (Object each : each(returned)) {
+        shared.forEach((object, hash) -> rejectChanged(object, hash, method));
+        Map<Key, HasMetadata> desired = new LinkedHashMap<>();
+        for (Object each : each(result)) {
             if (!(each instanceof HasMetadata object)) {
                 throw returnedNull(method);
             }
-            Key name = part.keyOf(object, complete);
-            if (!names.add(name)) {
-                throw new UnusableResult("%s returned two objects named %s; give them names".formatted(method, name));
+            if (!shared.containsKey(object) && object.getMetadata() instanceof ObservedMeta) {
+                throw new UnusableResult("%s returned %s, which others made; return a new object"
+                        .formatted(method, Kind.describe(object)));
             }
-            result.add(
-                    shared.containsKey(object)
-                            ? object
-                            : applied(
-                                    step,
-                                    part,
-                                    object,
-                                    complete,
-                                    step.takesPrevious() ? List.copyOf(shared.keySet()) : null,
-                                    method));
+            Key key = part.keyOf(
+                    object, owner, it -> claimable(object, it, part, owner).isPresent());
+            if (desired.put(key, object) != null) {
+                throw new UnusableResult("%s returned two objects named %s; give them names".formatted(method, key));
+            }
+            Kind<?> kind = Kind.of(object);
+            String other = claimants.putIfAbsent(kind.apiVersion() + " " + kind.name() + " " + key, method);
+            if (other != null && !other.equals(method)) {
+                throw new UnusableResult("%s and %s both return %s; give them different names"
+                        .formatted(other, method, kind.describe(key.namespace(), key.name())));
+            }
         }
-        kept.put(step, result);
-        return result;
+        return desired;
+    }
+
+    private Optional<? extends HasMetadata> claimable(HasMetadata desired, Key key, Part part, P owner) {
+        return operator.own()
+                .of(desired.getClass())
+                .get(key)
+                .filter(present -> operator.marks().mayClaim(present, owner, part));
+    }
+
+    /** Whether any of the objects that exist under these keys had to be marked as this method's. */
+    private boolean claimAll(Step step, Part part, Map<Key, HasMetadata> desired, P owner) {
+        int writes = actions.size();
+        desired.forEach((key, object) ->
+                claimable(object, key, part, owner).ifPresent(present -> claim(step, part, present, owner)));
+        return actions.size() > writes;
+    }
+
+    private <T extends HasMetadata> void claim(Step step, Part part, T object, P owner) {
+        if (operator.ownership()
+                .claim(object, owner, part, operator.own().of(Kind.of(object).type()))) {
+            actions.add(new Action(step.name(), "adopted", Kind.describe(object), List.of()));
+        }
     }
 
     @SuppressWarnings("unchecked")
     private <T extends HasMetadata> T applied(
-            Step step, Part part, T object, P complete, @Nullable List<HasMetadata> decidedFrom, String method) {
-        if (object.getMetadata() instanceof ObservedMeta) {
-            throw new UnusableResult(
-                    "%s returned %s, which others made; return a new object".formatted(method, Kind.describe(object)));
-        }
-        Watched<T> watched = operator.own().of((Class<T>) object.getClass());
-        Applied<T> applied = operator.applier().apply(object, complete, part, (List<T>) decidedFrom, method, watched);
+            Step step, Part part, T object, Key key, P owner, @Nullable List<HasMetadata> decidedFrom) {
+        String method = operator.methods().describe(step);
+        Watched<T> watched = operator.own().of(Kind.of(object).type());
+        Applied<T> applied = operator.applier().apply(object, key, owner, part, (List<T>) decidedFrom, method, watched);
         if (applied.outcome() != Applied.Outcome.UNCHANGED) {
             String verb = applied.outcome() == Applied.Outcome.CREATED ? "created" : "changed";
             actions.add(new Action(step.name(), verb, Kind.describe(applied.object()), applied.fields()));
@@ -106,32 +197,34 @@ final class DesiredObjects<P extends HasMetadata> {
     }
 
     /** Deletes, in reverse order, what methods that returned no longer name, and what earlier releases made. */
-    void prune(P complete, Problems problems) {
+    void prune(P owner, Problems problems) {
         List<Step> steps = operator.plan().steps(Role.DESIRED).toList().reversed();
+        List<Map.Entry<String, HasMetadata>> undesired = new ArrayList<>();
         for (Step step : steps) {
-            List<HasMetadata> wanted = kept.get(step);
-            if (wanted != null && !step.desired().keep()) {
+            List<HasMetadata> wanted = returned.get(step);
+            if (wanted != null && !uninformed.contains(step)) {
                 Set<Key> names = new HashSet<>(wanted.stream().map(Key::of).toList());
                 operator.own().of(resource, step).stream()
                         .filter(object -> !names.contains(Key.of(object)))
-                        .forEach(object -> delete(step.name(), object, problems));
+                        .forEach(object -> undesired.add(Map.entry(step.name(), object)));
             }
         }
+        // A method that has not returned may yet ask for the name of an object whose part was renamed.
         operator.own()
                 .all(resource)
-                .filter(object -> steps.stream().noneMatch(step -> makes(step, object)))
-                .forEach(object -> delete("retired", object, problems));
-    }
-
-    private boolean makes(Step step, HasMetadata object) {
-        return step.gives().type() == object.getClass()
-                && step.desired().value().equals(operator.marks().partOf(object));
+                .filter(object -> operator.partOf(object) == null
+                        && steps.stream()
+                                .filter(step -> OperatorParts.isSameKind(step, object))
+                                .allMatch(step -> returned.containsKey(step) && !uninformed.contains(step)))
+                .forEach(object -> undesired.add(Map.entry("retired", object)));
+        undesired.removeIf(each -> !operator.isDeletable(each.getValue(), owner));
+        if (!undesired.isEmpty()) {
+            operator.ownership().confirm(owner);
+            undesired.forEach(each -> delete(each.getKey(), each.getValue(), problems));
+        }
     }
 
     private void delete(String method, HasMetadata object, Problems problems) {
-        if (object.getMetadata().getDeletionTimestamp() != null) {
-            return;
-        }
         try {
             operator.applier().delete(object, operator.own().of(object.getClass()));
             actions.add(new Action(method, "deleted", Kind.describe(object), List.of()));
@@ -143,15 +236,13 @@ final class DesiredObjects<P extends HasMetadata> {
     /** What the resource's readiness waits for. */
     List<Problem> unready() {
         List<Problem> unready = new ArrayList<>();
-        kept.forEach((step, objects) -> {
-            objects.forEach(
-                    object -> UnreadableObjects.problem(step.name(), object).ifPresent(unready::add));
-            if (step.desired().awaited()) {
-                for (HasMetadata object : objects) {
-                    Optional<String> missing = Readiness.missing(object);
-                    missing.ifPresent(what -> unready.add(new Problem(
-                            step.name(), Severity.WAITING, "Progressing", Kind.describe(object) + ": " + what)));
-                }
+        returned.forEach((step, objects) -> {
+            for (HasMetadata object : objects) {
+                UnreadableObjects.problem(step.name(), object)
+                        .or(() -> step.desired().awaited()
+                                ? Readiness.problem(step.name(), "", object)
+                                : Optional.empty())
+                        .ifPresent(unready::add);
             }
         });
         return unready;
@@ -170,22 +261,12 @@ final class DesiredObjects<P extends HasMetadata> {
         return shared;
     }
 
-    /** Changed by a method, a shared object is no longer what the server has: it is read again. */
-    private void refuseChanged(HasMetadata object, int hash, String method) {
+    /** A previous result that is returned as it was given is not applied, so a change of it would be lost. */
+    private static void rejectChanged(HasMetadata object, int hash, String method) {
         if (object.hashCode() != hash) {
-            reload(object);
             throw new UnusableResult("%s changed %s, which is shared; change a copy: %s.edit()"
                     .formatted(method, Kind.describe(object), object.getKind().toLowerCase(Locale.ROOT)));
         }
-    }
-
-    private <T extends HasMetadata> void reload(T object) {
-        Kind<T> kind = Kind.of(object);
-        Key key = Key.of(object);
-        operator.api()
-                .get(kind, key.namespace(), key.name())
-                .map(found -> operator.api().observed(found, operator.plan().name()))
-                .ifPresent(found -> operator.own().of(kind.type()).write(key, () -> found));
     }
 
     private static List<?> each(Object returned) {

@@ -1,9 +1,14 @@
 package io.davit.operator.runtime.reconcile;
 
+import io.davit.operator.plan.Role;
 import io.davit.operator.plan.Step;
+import io.davit.operator.runtime.lead.LeaderCalls;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.util.Arrays;
 import java.util.Collection;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Calls the annotated methods of a bean. */
@@ -11,26 +16,46 @@ public final class Methods {
 
     private final Class<?> type;
     private final Object bean;
+    private final UnaryOperator<HasMetadata> copy;
+    private final LeaderCalls asLeader;
 
     /** @param type the bean's own class, whatever proxies there are around it */
     public Methods(Class<?> type, Collection<Step> steps, Object bean) {
+        this(type, steps, bean, UnaryOperator.identity(), new LeaderCalls(() -> true));
+    }
+
+    /**
+     * @param copy makes the copy of the resource that each call gets
+     * @param asLeader runs the methods that act outside the cluster
+     */
+    Methods(Class<?> type, Collection<Step> steps, Object bean, UnaryOperator<HasMetadata> copy, LeaderCalls asLeader) {
+        this.copy = copy;
+        this.asLeader = asLeader;
         this.type = type;
         this.bean = bean;
         steps.forEach(step -> step.method().setAccessible(true));
     }
 
-    /** What the method returns; what it throws is thrown as it is. */
-    public @Nullable Object call(Step step, Object[] arguments) throws Exception {
-        for (Object argument : arguments) {
-            UnreadableObjects.reject(argument);
+    /** What the method returns. An exception or {@code OutOfMemoryError} is thrown as it is, any other error in an exception. */
+    public @Nullable Object call(Step step, Object[] given) throws Exception {
+        UnreadableObjects.reject(Arrays.asList(given));
+        Object[] arguments = given.clone();
+        if (arguments[0] instanceof HasMetadata resource) {
+            arguments[0] = copy.apply(resource);
         }
-        Method method = step.method();
+        return step.role() == Role.EXTERNAL || step.role() == Role.CLEANUP
+                ? asLeader.<@Nullable Object>call(() -> invoke(step.method(), arguments))
+                : invoke(step.method(), arguments);
+    }
+
+    private @Nullable Object invoke(Method method, Object[] arguments) throws Exception {
         try {
             return method.invoke(bean, arguments);
         } catch (InvocationTargetException e) {
             switch (e.getCause()) {
                 case Exception thrown -> throw thrown;
-                case Error thrown -> throw thrown;
+                case OutOfMemoryError thrown -> throw thrown;
+                case Error thrown -> throw new MethodError(thrown);
                 case null, default -> throw e;
             }
         }

@@ -1,12 +1,17 @@
 package io.davit.operator.runtime.reconcile;
 
 import io.davit.operator.plan.OperatorPlan;
+import io.davit.operator.plan.Role;
 import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.runtime.api.DeepCopy;
 import io.davit.operator.runtime.api.Kind;
 import io.davit.operator.runtime.apply.Applier;
 import io.davit.operator.runtime.apply.Marks;
+import io.davit.operator.runtime.apply.Ownership;
+import io.davit.operator.runtime.apply.Part;
 import io.davit.operator.runtime.event.EventRecorder;
+import io.davit.operator.runtime.lead.LeaderCalls;
 import io.davit.operator.runtime.schedule.OperatorClock;
 import io.davit.operator.runtime.status.StatusWriter;
 import io.davit.operator.runtime.watch.Scope;
@@ -16,6 +21,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationRegistry;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What the reconciles of one operator in one cluster share.
@@ -31,6 +37,7 @@ record OperatorParts<P extends HasMetadata>(
         Methods methods,
         Marks marks,
         ApiClient api,
+        Ownership ownership,
         Applier applier,
         StatusWriter<P> status,
         OwnObjects own,
@@ -46,6 +53,7 @@ record OperatorParts<P extends HasMetadata>(
             OperatorPlan plan,
             Object bean,
             ApiClient api,
+            LeaderCalls asLeader,
             Watches watches,
             Set<String> namespaces,
             EventRecorder events,
@@ -53,15 +61,17 @@ record OperatorParts<P extends HasMetadata>(
             ObservationRegistry observations) {
         Kind<P> kind = Kind.of((Class<P>) plan.resource());
         Marks marks = new Marks(plan.name(), kind);
+        Ownership ownership = new Ownership(api, marks);
         return new OperatorParts<>(
                 plan,
                 kind,
                 namespaces,
                 watches.of(new Scope<>(kind, plan.selector(), "", namespaces, "")),
-                new Methods(plan.type(), plan.steps(), bean),
+                new Methods(plan.type(), plan.steps(), bean, resource -> DeepCopy.ofResource(api, resource), asLeader),
                 marks,
                 api,
-                new Applier(api, marks),
+                ownership,
+                new Applier(api, marks, ownership),
                 new StatusWriter<>(api, kind, plan.name()),
                 new OwnObjects(plan, marks, watches, namespaces),
                 new RelatedObjects(plan, watches, namespaces),
@@ -70,6 +80,35 @@ record OperatorParts<P extends HasMetadata>(
                 events,
                 clock,
                 observations);
+    }
+
+    /** The settings of the method that returns such objects; null if an earlier release created it and no method does now. */
+    @Nullable
+    Part partOf(HasMetadata object) {
+        return plan.steps(Role.DESIRED)
+                .filter(step ->
+                        isSameKind(step, object) && step.desired().value().equals(marks.partOf(object)))
+                .findFirst()
+                .map(step -> Part.of(plan, step))
+                .orElse(null);
+    }
+
+    /**
+     * Whether the object itself proves that the operator created it for this resource, without {@code keep}.
+     *
+     * @param owner null if the resource is gone or garbage collection takes care of what it owns
+     */
+    boolean isDeletable(HasMetadata object, @Nullable HasMetadata owner) {
+        return !object.isMarkedForDeletion()
+                && !marks.isKept(object, partOf(object))
+                && (marks.isUnowned(object) || (owner != null && marks.isOwnedBy(object, owner)));
+    }
+
+    /** Whether a method returns objects of this kind, in any version. */
+    static boolean isSameKind(Step desired, HasMetadata object) {
+        Class<?> type = desired.gives().type();
+        return type == object.getClass()
+                || HasMetadata.getFullResourceName(type).equals(HasMetadata.getFullResourceName(object.getClass()));
     }
 
     /** Runs a method's part of a reconcile as an observation of its own. */

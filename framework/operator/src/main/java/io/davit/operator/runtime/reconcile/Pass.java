@@ -35,6 +35,7 @@ final class Pass<P extends HasMetadata> {
     private final OperatorParts<P> operator;
     private final Key key;
     private final P resource;
+    private final boolean reportsConflicts;
     private final Now now;
     private final Problems problems;
     private final DesiredObjects<P> desired;
@@ -44,7 +45,9 @@ final class Pass<P extends HasMetadata> {
     private final List<Condition> conditions = new ArrayList<>();
     private @Nullable Object status;
 
-    Pass(OperatorParts<P> operator, P resource) {
+    /** @param reportsConflicts whether a conflict is a problem of its method, instead of a reason to begin again */
+    Pass(OperatorParts<P> operator, P resource, boolean reportsConflicts) {
+        this.reportsConflicts = reportsConflicts;
         this.operator = operator;
         this.key = Key.of(resource);
         this.resource = resource;
@@ -55,17 +58,20 @@ final class Pass<P extends HasMetadata> {
 
     Reconciled<P> run() {
         UnreadableObjects.problem(null, resource).ifPresent(problems::add);
-        P complete = problems.all().isEmpty() ? withDefaults() : null;
-        if (complete != null && isValid(complete)) {
-            Arguments arguments = new Arguments(complete, now, results, this::present);
+        P complete = problems.all().isEmpty() ? Specs.withDefaults(operator, resource, problems) : null;
+        boolean valid = complete != null && isValid(complete);
+        attempt("adoption", () -> desired.claimExisting(resource, problems));
+        if (complete != null && valid) {
+            Arguments arguments = new Arguments(operator.api(), complete, now, results, this::present);
             for (Step step : operator.plan().steps()) {
                 if (step.role() != Role.DEFAULTS && step.role() != Role.CHECK && step.role() != Role.CLEANUP) {
-                    run(step, complete, arguments);
+                    run(step, arguments);
                 }
             }
-            desired.prune(complete, problems);
+            attempt("deletion", () -> desired.prune(resource, problems));
             desired.unready().forEach(problems::add);
         }
+
         P written = writeStatus();
         return new Reconciled<>(
                 written,
@@ -77,19 +83,19 @@ final class Pass<P extends HasMetadata> {
                 problems.retryAfter().orElse(null));
     }
 
-    /** The resource as methods see it; null if the defaults could not be had. */
-    private @Nullable P withDefaults() {
-        Optional<Step> step = operator.plan().steps(Role.DEFAULTS).findFirst();
-        if (step.isEmpty()) {
-            return resource;
-        }
+    private void attempt(String activity, Runnable action) {
         try {
-            Object spec = operator.methods().call(step.get(), new Object[] {resource});
-            return Specs.with(resource, spec, operator.methods().describe(step.get()));
-        } catch (Exception e) {
-            problems.thrown(step.get().name(), e);
-            return null;
+            action.run();
+        } catch (RuntimeException e) {
+            failed(activity, e);
         }
+    }
+
+    private Problem failed(String method, Exception thrown) {
+        if (thrown instanceof NotLeadingException || (thrown instanceof ChangedMeanwhile && !reportsConflicts)) {
+            throw (RuntimeException) thrown;
+        }
+        return problems.thrown(method, thrown);
     }
 
     private boolean isValid(P complete) {
@@ -106,26 +112,25 @@ final class Pass<P extends HasMetadata> {
         return problems.all().isEmpty();
     }
 
-    private void run(Step step, P complete, Arguments from) {
-        operator.observe(step, () -> runObserved(step, complete, from));
+    private void run(Step step, Arguments from) {
+        operator.observe(step, () -> runObserved(step, from));
     }
 
-    private void runObserved(Step step, P complete, Arguments from) {
+    private void runObserved(Step step, Arguments from) {
         try {
             Object[] arguments = from.of(step);
             observe(step, arguments);
-            results.put(step.name(), result(step, complete, arguments));
-        } catch (ChangedMeanwhile | NotLeadingException e) {
-            throw e;
+            results.put(step.name(), result(step, arguments, from.areKnown(step, arguments)));
         } catch (Exception e) {
-            results.put(step.name(), new Result.None(problems.thrown(step.name(), e)));
+            results.put(step.name(), new Result.None(failed(step.name(), e)));
         }
     }
 
-    private Result result(Step step, P complete, Object[] arguments) throws Exception {
+    private Result result(Step step, Object[] arguments, boolean informed) throws Exception {
+
         return switch (step.role()) {
             case RELATED -> related(step, arguments);
-            case DESIRED -> new Result.Objects(desired.apply(step, complete, arguments));
+            case DESIRED -> new Result.Objects(desired.apply(step, resource, arguments, informed));
             case EXTERNAL -> new Result.Value(external(step, arguments));
             case REPORTED -> {
                 report(returned(step, arguments));
@@ -250,7 +255,7 @@ final class Pass<P extends HasMetadata> {
 
     private @Nullable P writeStatus() {
         return operator.status()
-                .write(resource, status, conditions, problems.all(), now.instant())
+                .write(resource, status, conditions, problems.all(), now.instant(), problems::addRetried)
                 .orElse(null);
     }
 

@@ -2,8 +2,10 @@ package io.davit.operator.runtime.reconcile;
 
 import io.davit.operator.Stalled;
 import io.davit.operator.Waiting;
+import io.davit.operator.runtime.apply.ChangedMeanwhile;
 import io.davit.operator.runtime.apply.UnusableResult;
 import io.davit.operator.runtime.apply.WriteLoop;
+import io.davit.operator.runtime.event.Credentials;
 import io.davit.operator.runtime.status.Problem;
 import io.davit.operator.runtime.status.Problem.Severity;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -38,6 +40,12 @@ final class Problems {
         all.add(problem);
     }
 
+    /** Adds a problem that another attempt may solve. */
+    void addRetried(Problem problem) {
+        retry = true;
+        all.add(problem);
+    }
+
     /** Whether to try again without a change, with growing pauses. */
     boolean retry() {
         return retry;
@@ -61,6 +69,10 @@ final class Problems {
                 after(AFTER_A_LOOP);
                 yield new Problem(method, Severity.STALLED, "WriteLoop", message(loop));
             }
+            case ChangedMeanwhile conflict -> {
+                retry = true;
+                yield new Problem(method, Severity.FAILED, "Conflict", message(conflict) + ", on every attempt");
+            }
             case UnusableResult unusable -> {
                 retry = true;
                 yield new Problem(method, Severity.FAILED, "InvalidResult", message(unusable));
@@ -77,9 +89,11 @@ final class Problems {
             }
             default -> {
                 retry = true;
-                LOG.warn("{}: {} failed", resource, method, thrown);
+                Throwable cause =
+                        thrown instanceof MethodError && thrown.getCause() != null ? thrown.getCause() : thrown;
+                Credentials.warn(LOG, resource + ": " + method + " failed", cause);
                 yield new Problem(
-                        method, Severity.FAILED, "Failed", thrown.getClass().getSimpleName() + ": " + message(thrown));
+                        method, Severity.FAILED, "Failed", cause.getClass().getSimpleName() + ": " + message(cause));
             }
         };
         // Whatever waits for the same cause has nothing to add to it.
@@ -93,7 +107,7 @@ final class Problems {
         retryAfter = retryAfter == null || time.compareTo(retryAfter) < 0 ? time : retryAfter;
     }
 
-    private static String message(Exception thrown) {
+    private static String message(Throwable thrown) {
         return thrown.getMessage() == null ? "no message" : thrown.getMessage();
     }
 }

@@ -4,10 +4,13 @@ import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.runtime.api.Kind;
 import io.davit.operator.runtime.api.Unreadable;
 import io.davit.operator.runtime.apply.ChangedMeanwhile;
+import io.davit.operator.runtime.event.Credentials;
 import io.davit.operator.runtime.event.EventRecorder;
 import io.davit.operator.runtime.explain.Explanation;
 import io.davit.operator.runtime.explain.Explanations;
 import io.davit.operator.runtime.lead.NotLeadingException;
+import io.davit.operator.runtime.match.SelectorText;
+import io.davit.operator.runtime.match.Selectors;
 import io.davit.operator.runtime.metrics.QueueMeters;
 import io.davit.operator.runtime.schedule.Alarms;
 import io.davit.operator.runtime.schedule.Backoff;
@@ -19,7 +22,7 @@ import io.davit.operator.runtime.watch.Change;
 import io.davit.operator.runtime.watch.Key;
 import io.davit.operator.runtime.watch.Watched;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.client.CustomResource;
+import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.micrometer.observation.Observation;
 import java.time.Duration;
 import java.time.Instant;
@@ -43,6 +46,12 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
 
     private static final Logger LOG = LoggerFactory.getLogger(RunningOperator.class);
     private static final Duration SOON = Duration.ofMillis(50);
+    /** After so many conflicts in a row, they are reported and retried with backoff. */
+    private static final int MOST_CONFLICTS = 10;
+
+    /** Stands for the search for strays in the work queue; no object has an empty name. */
+    private static final Key STRAYS = new Key(null, "");
+
     private static final String START = "the operator started";
 
     private final OperatorParts<P> operator;
@@ -56,6 +65,7 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
     private final Alarms<Key> alarms;
     private final Map<Key, String> reasons = new ConcurrentHashMap<>();
     private final Map<Key, String> uids = new ConcurrentHashMap<>();
+    private final Map<Key, Integer> conflicts = new ConcurrentHashMap<>();
     private volatile boolean started;
 
     RunningOperator(OperatorParts<P> operator, Shared shared) {
@@ -111,9 +121,15 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
 
     /** Looks after resources that were forgotten while no operator ran. Called when this replica begins to lead. */
     public void adoptStrays() {
-        new Strays<>(operator, finalizer)
-                .find(key -> operator.resources().get(key).isPresent())
-                .forEach(loop::addToBacklog);
+        try {
+            new Strays<>(operator, finalizer)
+                    .find(key -> operator.resources().get(key).isPresent())
+                    .forEach(loop::addToBacklog);
+            backoff.reset(STRAYS);
+        } catch (RuntimeException e) {
+            LOG.warn("{} could not list the resources that left its selector: {}", plan().name(), e.getMessage());
+            alarms.set(STRAYS, operator.clock().now().plus(pause(STRAYS)));
+        }
     }
 
     /** Lets work begin in the background. Called before the first reconcile as the leader. */
@@ -123,7 +139,7 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
 
     /** Ends what runs in the background: another replica leads now. */
     public void follow() {
-        operator.background().endAll();
+        operator.background().interruptAll();
     }
 
     @Override
@@ -143,6 +159,10 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
 
     private void reconcile(Key key) {
         String trigger = Objects.requireNonNullElse(reasons.remove(key), START);
+        if (key.equals(STRAYS)) {
+            adoptStrays();
+            return;
+        }
         Optional<Instant> later = pace.tooFast(key, operator.clock().now());
         if (later.isPresent()) {
             reasons.putIfAbsent(key, trigger);
@@ -158,12 +178,22 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
 
     /** A resource that the watch no longer has: gone, or it does not match the selector any more. */
     private void leave(Key key) {
+        if (key.namespace() != null
+                && !operator.namespaces().isEmpty()
+                && !operator.namespaces().contains(key.namespace())) {
+            return; // another installation may serve that namespace
+        }
         Optional<P> stays = operator.plan().selector().isEmpty()
                 ? Optional.empty()
                 : operator.api().find(operator.kind(), key.namespace(), key.name());
         if (stays.isPresent()) {
+            LabelSelector selector = SelectorText.parse(operator.plan().selector());
+            if (Selectors.match(selector, stays.get().getMetadata().getLabels())) {
+                return; // the watch is behind, and will report it
+            }
             Reconciled<P> done = departure.run(stays.get(), true);
             if (!done.problems().isEmpty()) {
+                done.problems().forEach(problem -> tell(stays.get(), problem));
                 alarms.set(key, operator.clock().now().plus(pause(key)));
                 return;
             }
@@ -171,6 +201,7 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
             departure.sweep(key);
         }
         uids.remove(key);
+        conflicts.remove(key);
         pace.forget(key);
         alarms.clear(key);
         backoff.reset(key);
@@ -213,21 +244,44 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
                     alarms.set(key, began.plus(pause(key)));
                     return;
                 }
-                done = new Pass<>(operator, resource).run();
+                done = new Pass<>(operator, resource, conflicts.getOrDefault(key, 0) >= MOST_CONFLICTS).run();
+            }
+            if (done.problems().stream().noneMatch(problem -> problem.reason().equals("Conflict"))) {
+                conflicts.remove(key);
             }
             finish(key, resource, done, trigger, began);
         } catch (ChangedMeanwhile e) {
-            LOG.debug("{}: {}", key, e.getMessage());
-            alarms.set(key, began.plus(SOON));
+            if (conflicts.merge(key, 1, Integer::sum) > MOST_CONFLICTS) {
+                failed(key, e);
+            } else {
+                LOG.debug("{}: {}", key, e.getMessage());
+                alarms.set(key, began.plus(SOON));
+            }
         } catch (NotLeadingException e) {
             alarms.set(key, began.plus(SOON));
+        } catch (RuntimeException | LinkageError | StackOverflowError e) {
+            failed(key, e);
+        }
+    }
+
+    /** Reports a failure outside of the methods, such as a rejected finalizer, as far as the API server allows. */
+    private void failed(Key key, Throwable thrown) {
+        String name = operator.kind().describe(key.namespace(), key.name());
+        Credentials.warn(LOG, name + " was not reconciled: " + thrown.getMessage(), thrown);
+        Instant now = operator.clock().now();
+        alarms.set(key, now.plus(pause(key)));
+        Problem problem = new Problem(
+                null,
+                Severity.FAILED,
+                "ReconcileFailed",
+                Objects.requireNonNullElse(thrown.getMessage(), thrown.toString()));
+        try {
+            operator.resources().get(key).ifPresent(resource -> {
+                tell(resource, problem);
+                operator.status().write(resource, null, List.of(), List.of(problem), now);
+            });
         } catch (RuntimeException e) {
-            LOG.warn(
-                    "{} was not reconciled: {}",
-                    operator.kind().describe(key.namespace(), key.name()),
-                    e.getMessage(),
-                    e);
-            alarms.set(key, began.plus(pause(key)));
+            LOG.debug("{}: the failure is not in its status: {}", name, e.getMessage());
         }
     }
 
@@ -261,8 +315,8 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
         if (!done.actions().isEmpty()) {
             LOG.info("{}: {}", explanation.resource(), Pass.summary(done.actions()));
         }
-        // The status of a built-in kind is not the operator's: only an Event can tell what such a resource waits for.
-        boolean hasConditions = resource instanceof CustomResource<?, ?>;
+        // Without conditions, as for a built-in kind, only an Event can tell what a resource waits for.
+        boolean hasConditions = operator.status().storesConditions();
         done.problems().stream()
                 .filter(problem -> problem.severity() != Severity.WAITING || !hasConditions)
                 .forEach(problem -> tell(resource, problem));

@@ -3,6 +3,7 @@ package io.davit.operator.runtime.reconcile;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.event.EventRecorder;
+import io.davit.operator.runtime.lead.LeaderCalls;
 import io.davit.operator.runtime.metrics.Telemetry;
 import io.davit.operator.runtime.schedule.Backoff;
 import io.davit.operator.runtime.schedule.OperatorClock;
@@ -21,6 +22,7 @@ import java.util.function.Supplier;
  */
 public record Shared(
         ApiClient api,
+        LeaderCalls asLeader,
         Watches watches,
         Turns turns,
         EventRecorder events,
@@ -33,14 +35,30 @@ public record Shared(
     public Shared through(KubernetesClient client) {
         ApiClient own = api.through(client);
         return new Shared(
-                own, watches.forAnother(), turns, new EventRecorder(own, clock), clock, telemetry, namespaces, backoff);
+                own,
+                asLeader,
+                watches.forAnother(),
+                turns,
+                new EventRecorder(own, clock),
+                clock,
+                telemetry,
+                namespaces,
+                backoff);
     }
 
     /** The operator of this bean. */
     public RunningOperator<?> operator(OperatorPlan plan, Object bean) {
         return new RunningOperator<>(
                 OperatorParts.of(
-                        plan, bean, api, watches.forAnother(), namespaces, events, clock, telemetry.observations()),
+                        plan,
+                        bean,
+                        api,
+                        asLeader,
+                        watches.forAnother(),
+                        namespaces,
+                        events,
+                        clock,
+                        telemetry.observations()),
                 this);
     }
 }

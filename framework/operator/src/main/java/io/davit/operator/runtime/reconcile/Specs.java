@@ -1,5 +1,7 @@
 package io.davit.operator.runtime.reconcile;
 
+import io.davit.operator.plan.Role;
+import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.apply.UnusableResult;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.CustomResource;
@@ -9,6 +11,22 @@ import org.jspecify.annotations.Nullable;
 public final class Specs {
 
     private Specs() {}
+
+    /** The resource as its methods see it; null if {@code @Defaults} failed, which is then among the problems. */
+    static <P extends HasMetadata> @Nullable P withDefaults(OperatorParts<P> operator, P resource, Problems problems) {
+
+        Step step = operator.plan().steps(Role.DEFAULTS).findFirst().orElse(null);
+        if (step == null) {
+            return resource;
+        }
+        try {
+            Object spec = operator.methods().call(step, new Object[] {resource});
+            return with(resource, spec, operator.methods().describe(step));
+        } catch (Exception e) {
+            problems.thrown(step.name(), e);
+            return null;
+        }
+    }
 
     /** @param method that returned the spec, for messages */
     @SuppressWarnings("unchecked")

@@ -1,5 +1,6 @@
 package io.davit.operator.runtime.status;
 
+import io.davit.operator.runtime.event.Credentials;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,6 +11,12 @@ import org.jspecify.annotations.Nullable;
  * @param message a sentence
  */
 public record Problem(@Nullable String method, Severity severity, String reason, String message) {
+
+    /** Whatever a method threw becomes a valid reason, and a message without credentials. */
+    public Problem {
+        reason = Conditions.reason(reason);
+        message = Credentials.redact(message);
+    }
 
     /** What it takes until it is solved. */
     public enum Severity {

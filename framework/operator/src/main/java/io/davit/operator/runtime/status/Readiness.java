@@ -1,7 +1,13 @@
 package io.davit.operator.runtime.status;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.davit.operator.runtime.api.Kind;
+import io.davit.operator.runtime.api.KubernetesJson;
 import io.davit.operator.runtime.api.ObservedMeta;
-import io.fabric8.kubernetes.api.model.Condition;
+import io.davit.operator.runtime.status.Problem.Severity;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -17,10 +23,10 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetStatus;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.batch.v1.JobStatus;
-import io.fabric8.kubernetes.client.CustomResource;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +36,51 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Readiness {
 
+    private static final ObjectMapper JSON = new KubernetesJson().mapper();
+
+    private static final ClassValue<Boolean> HAS_STATUS = new ClassValue<>() {
+        @Override
+        protected Boolean computeValue(Class<?> type) {
+            return GenericKubernetesResource.class.isAssignableFrom(type)
+                    || JSON.getSerializationConfig().introspect(JSON.constructType(type)).findProperties().stream()
+                            .anyMatch(property -> property.getName().equals("status"));
+        }
+    };
+
     private Readiness() {}
+
+    /**
+     * Why a method has to wait for the object; empty if it is ready. An object that has failed for good stalls the resource.
+     *
+     * @param prefix of the message
+     */
+    public static Optional<Problem> problem(String method, String prefix, HasMetadata object) {
+        return missing(object).map(lack -> {
+            String subject = prefix + Kind.describe(object) + ": ";
+            return failure(object)
+                    .map(cause -> new Problem(method, Severity.STALLED, object.getKind() + "Failed", subject + cause))
+                    .orElseGet(() -> new Problem(method, Severity.WAITING, "Progressing", subject + lack));
+        });
+    }
+
+    /** Why an object will not become ready by itself. */
+    private static Optional<String> failure(HasMetadata object) {
+        JsonNode status = status(object);
+        if (object.isMarkedForDeletion() || isOutdated(object, status)) {
+            return Optional.empty();
+        }
+        String phase = status.path("phase").asText();
+        return switch (object) {
+            case Job _ -> condition(status, "Failed", "True").map(failed -> "it failed: " + describe(failed));
+            case Deployment _ ->
+                condition(status, "Progressing", "False")
+                        .filter(it -> it.path("reason").asText().equals("ProgressDeadlineExceeded"))
+                        .map(Readiness::describe);
+            case Pod _ -> phase.equals("Failed") ? Optional.of("it failed") : Optional.empty();
+            case PersistentVolumeClaim _ -> phase.equals("Lost") ? Optional.of("its volume is lost") : Optional.empty();
+            default -> condition(status, Conditions.STALLED, "True").map(Readiness::describe);
+        };
+    }
 
     /** What the object lacks, such as {@code 1 of 3 replicas are available}; empty if it is ready. */
     public static Optional<String> missing(HasMetadata object) {
@@ -47,8 +97,7 @@ public final class Readiness {
                     case Job job -> job(job);
                     case PersistentVolumeClaim claim -> claim(claim);
                     case CustomResourceDefinition definition -> definition(definition);
-                    case CustomResource<?, ?> resource -> customResource(resource);
-                    default -> null;
+                    default -> byConditions(object);
                 });
     }
 
@@ -152,24 +201,63 @@ public final class Readiness {
                 : "it is not established";
     }
 
-    private static @Nullable String customResource(CustomResource<?, ?> resource) {
-        if (!(resource.getMetadata() instanceof ObservedMeta observed)) {
-            return null;
-        }
-        if (observed.observedGeneration() != null && isStale(resource, observed.observedGeneration())) {
+    private static @Nullable String byConditions(HasMetadata object) {
+        JsonNode status = status(object);
+        Optional<JsonNode> ready = conditions(status, Conditions.READY).findFirst();
+        if (isOutdated(object, status)
+                || ready.filter(it -> isOutdated(object, it)).isPresent()) {
             return "its operator has not seen it yet";
         }
-        for (Condition condition : observed.conditions()) {
-            boolean bad = condition.getType().equals("Ready")
-                    ? !condition.getStatus().equals("True")
-                    : (condition.getType().equals("Reconciling")
-                                    || condition.getType().equals("Stalled"))
-                            && condition.getStatus().equals("True");
-            if (bad) {
-                return condition.getReason() + ": " + condition.getMessage();
+        return ready.filter(it -> !it.path("status").asText().equalsIgnoreCase("True"))
+                .or(() -> condition(status, Conditions.STALLED, "True"))
+                .or(() -> condition(status, Conditions.RECONCILING, "True"))
+                .map(Readiness::describe)
+                .orElse(null);
+    }
+
+    /** The status of any kind, whether or not its class has fields for conditions. */
+    private static JsonNode status(HasMetadata object) {
+        ObjectNode status =
+                HAS_STATUS.get(object.getClass()) && JSON.valueToTree(object).get("status") instanceof ObjectNode own
+                        ? own
+                        : JSON.createObjectNode();
+        if (object.getMetadata() instanceof ObservedMeta observed) {
+            if (!observed.conditions().isEmpty()) {
+                status.set("conditions", JSON.valueToTree(observed.conditions()));
+            }
+            if (observed.observedGeneration() != null) {
+                status.put("observedGeneration", observed.observedGeneration());
             }
         }
-        return null;
+        return status;
+    }
+
+    /** Whether a status or condition says that it describes an earlier generation. */
+    private static boolean isOutdated(HasMetadata object, JsonNode statusOrCondition) {
+        long observed = statusOrCondition.path("observedGeneration").asLong();
+        return observed > 0 && isStale(object, observed);
+    }
+
+    private static Stream<JsonNode> conditions(JsonNode status, String type) {
+        return status.path("conditions")
+                .valueStream()
+                .filter(each -> each.path("type").asText().equals(type));
+    }
+
+    private static Optional<JsonNode> condition(JsonNode status, String type, String value) {
+        return conditions(status, type)
+                .filter(each -> each.path("status").asText().equalsIgnoreCase(value))
+                .findFirst();
+    }
+
+    private static String describe(JsonNode condition) {
+        String message = condition.path("message").asText();
+        String reason = condition.path("reason").asText();
+        return (reason.isEmpty()
+                        ? condition.path("type").asText() + "="
+                                + condition.path("status").asText()
+                        : reason)
+                + (message.isEmpty() ? "" : ": " + message);
     }
 
     private static boolean isStale(HasMetadata object, @Nullable Long observedGeneration) {

@@ -6,38 +6,51 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.Kind;
+import io.davit.operator.runtime.api.LiveMetadata;
 import io.davit.operator.runtime.api.ObservedMeta;
 import io.davit.operator.runtime.api.Unreadable;
+import io.davit.operator.runtime.status.Problem.Severity;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Writes a resource's status where it differs from what is there. */
 public final class StatusWriter<P extends HasMetadata> {
 
-    private static final Logger LOG = LoggerFactory.getLogger(StatusWriter.class);
+    /** The server may name only one undeclared field in each rejection. */
+    private static final int MOST_ATTEMPTS = 7;
+
     private static final Set<String> OURS = Set.of(Conditions.READY, Conditions.RECONCILING, Conditions.STALLED);
 
     private final ApiClient api;
     private final Kind<P> kind;
     private final String manager;
-    private volatile boolean keepsConditions = true;
+    private final UndeclaredFields undeclared;
+    private volatile boolean storesConditions;
 
     public StatusWriter(ApiClient api, Kind<P> kind, String manager) {
         this.api = api;
         this.kind = kind;
         this.manager = manager;
+        this.undeclared = new UndeclaredFields(kind.plural());
+        this.storesConditions = CustomResource.class.isAssignableFrom(kind.type());
+    }
+
+    /** Whether problems can be read in the resources' conditions, as far as the last write tells. */
+    public boolean storesConditions() {
+        return storesConditions;
     }
 
     /**
@@ -48,39 +61,110 @@ public final class StatusWriter<P extends HasMetadata> {
      */
     public Optional<P> write(
             P resource, @Nullable Object status, List<Condition> reported, List<Problem> problems, Instant now) {
+        return write(resource, status, reported, problems, now, problem -> {});
+    }
+
+    /**
+     * The same. If the server rejects what the operator reported, the previous status stays and {@code Ready} gives the cause.
+     *
+     * @param failures gets what went wrong with the status itself
+     */
+    public Optional<P> write(
+            P resource,
+            @Nullable Object status,
+            List<Condition> reported,
+            List<Problem> problems,
+            Instant now,
+            Consumer<Problem> failures) {
         if (!(resource instanceof CustomResource<?, ?>)) {
             return Optional.empty(); // the status of a built-in kind is its own controller's
         }
-        ObjectNode present = present(resource);
-        List<Condition> before = conditions(present);
-        long generation = resource.getMetadata().getGeneration() == null
-                ? 0
-                : resource.getMetadata().getGeneration();
-        ObjectNode wanted = status == null ? present.deepCopy() : (ObjectNode) api.valueTree(status);
-        wanted.remove(List.of("conditions", "observedGeneration"));
-        if (keepsConditions) {
-            wanted.put("observedGeneration", generation);
-            wanted.set("conditions", api.valueTree(Conditions.of(problems, reported, before, generation, now)));
+        List<Problem> all = new ArrayList<>(problems);
+        Consumer<String> invalid = message -> {
+            Problem problem = new Problem(null, Severity.FAILED, "InvalidStatus", message);
+            if (!all.contains(problem)) {
+                all.add(problem);
+                failures.accept(problem);
+            }
+        };
+        List<Condition> conditions = Conditions.repaired(reported, invalid);
+        Object values = status;
+        while (true) {
+            try {
+                return apply(resource, values, conditions, all, now);
+            } catch (KubernetesClientException | IllegalArgumentException e) {
+                if (e instanceof KubernetesClientException rejection && rejection.getCode() == 404) {
+                    missingSubresource(resource).ifPresent(failures);
+                    return Optional.empty();
+                }
+                if (!isInvalid(e) || (values == null && conditions.isEmpty())) {
+                    throw e;
+                }
+                invalid.accept("the reported status was rejected: " + e.getMessage());
+                if (values == null) {
+                    conditions = List.of();
+                }
+                values = null;
+            }
         }
-        if (comparable(wanted, reported).equals(comparable(present, reported))) {
+    }
+
+    /** Server-side apply reports a value of the wrong type, and etcd one that is too large, as an internal error. */
+    private static boolean isInvalid(RuntimeException thrown) {
+        String message = String.valueOf(thrown.getMessage());
+        return !(thrown instanceof KubernetesClientException rejection)
+                || Set.of(400, 413, 422).contains(rejection.getCode())
+                || Stream.of("failed to create typed patch object", "too large", "larger than max")
+                        .anyMatch(message::contains);
+    }
+
+    /** Empty if the status was not found because the resource was deleted meanwhile. */
+    private Optional<Problem> missingSubresource(P resource) {
+        ObjectMeta meta = resource.getMetadata();
+        if (LiveMetadata.of(api, kind, meta.getNamespace(), meta.getName())
+                .filter(live -> live.getUid().equals(meta.getUid()))
+                .isEmpty()) {
             return Optional.empty();
         }
-        P answer;
-        try {
-            answer = api.applyStatus(kind, body(resource, wanted), manager);
-        } catch (KubernetesClientException e) {
-            if (e.getCode() == 404) {
-                return Optional.empty(); // deleted meanwhile
+        storesConditions = false;
+        return Optional.of(new Problem(
+                null,
+                Severity.FAILED,
+                "NoStatusSubresource",
+                "the status cannot be written: the CRD of %s has no status subresource; add 'subresources: {status: {}}' to its version"
+                        .formatted(kind.plural())));
+    }
+
+    private Optional<P> apply(
+            P resource, @Nullable Object status, List<Condition> reported, List<Problem> problems, Instant now) {
+        ObjectNode present = present(resource);
+        long generation = Objects.requireNonNullElse(resource.getMetadata().getGeneration(), 0L);
+        ObjectNode wanted = status == null ? present.deepCopy() : (ObjectNode) api.valueTree(status);
+        wanted.put(UndeclaredFields.GENERATION, generation);
+        wanted.set(
+                UndeclaredFields.CONDITIONS,
+                api.valueTree(Conditions.of(problems, reported, conditions(present), generation, now)));
+        for (int attempt = 1; ; attempt++) {
+            undeclared.removeFrom(wanted, now);
+            if (!wanted.has(UndeclaredFields.CONDITIONS)) {
+                storesConditions = false;
             }
-            throw e;
+            if (comparable(wanted, reported).equals(comparable(present, reported))) {
+                return Optional.empty();
+            }
+            try {
+                P answer = api.applyStatus(kind, body(resource, wanted), manager);
+                storesConditions = !conditions(present(answer)).isEmpty();
+                if (!storesConditions && wanted.has(UndeclaredFields.CONDITIONS)) {
+                    undeclared.add(UndeclaredFields.CONDITIONS, now);
+                }
+                return Optional.of(answer);
+            } catch (KubernetesClientException e) {
+                if (attempt == MOST_ATTEMPTS || !undeclared.learn(String.valueOf(e.getMessage()), now)) {
+                    throw e;
+                }
+            }
         }
-        if (keepsConditions && conditions(present(answer)).isEmpty()) {
-            keepsConditions = false;
-            LOG.warn(
-                    "The definition of {} has no status.conditions, so nobody sees whether it is ready; generate it with Davit's generator, or add the field",
-                    kind.plural());
-        }
-        return Optional.of(answer);
     }
 
     private ObjectNode body(P resource, ObjectNode status) {

@@ -1,0 +1,43 @@
+package io.davit.operator.runtime.api;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.CustomResource;
+import java.util.Objects;
+
+/** Copies cached objects, so that what an operator's method changes in an argument reaches nobody else. */
+public final class DeepCopy {
+
+    private DeepCopy() {}
+
+    /** The object itself if it is {@link Unreadable}, or its class cannot read what it writes. */
+    public static <T extends HasMetadata> T of(ApiClient api, T object) {
+        if (Unreadable.of(object).isPresent()) {
+            return object;
+        }
+        T copy;
+        try {
+            copy = api.value(api.tree(object), Kind.of(object).type());
+        } catch (IllegalArgumentException asymmetric) {
+            return object;
+        }
+        if (object.getMetadata() instanceof ObservedMeta observed) {
+            ObservedMeta meta = ObservedMeta.of(copy);
+            meta.status(observed.conditions(), observed.observedGeneration());
+            meta.applied(observed.appliedDigest());
+        }
+        return copy;
+    }
+
+    /** The same for the resource itself. A spec that does not equal its copy is shared, since its class may not serialize all that it reads. */
+    @SuppressWarnings("unchecked")
+    public static <T extends HasMetadata> T ofResource(ApiClient api, T resource) {
+        T copy = of(api, resource);
+        if (resource instanceof CustomResource<?, ?> original) {
+            CustomResource<Object, ?> custom = (CustomResource<Object, ?>) copy;
+            if (!Objects.equals(original.getSpec(), custom.getSpec())) {
+                custom.setSpec(original.getSpec());
+            }
+        }
+        return copy;
+    }
+}

@@ -1,0 +1,23 @@
+package io.davit.operator.runtime.api;
+
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.PartialObjectMetadata;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Reads an object's metadata from the API server, for decisions that must not rest on a cache. It needs only the permission to list. */
+public final class LiveMetadata {
+
+    private LiveMetadata() {}
+
+    /** Empty if the object does not exist. */
+    public static Optional<ObjectMeta> of(ApiClient api, Kind<?> kind, @Nullable String namespace, String name) {
+        String selector = "metadata.name=" + name.replaceAll("[\\\\,=]", "\\\\$0");
+        String path = kind.path(namespace) + "?fieldSelector=" + URLEncoder.encode(selector, StandardCharsets.UTF_8);
+        return api.list(path, PartialObjectMetadata.class).items().stream()
+                .map(PartialObjectMetadata::getMetadata)
+                .findFirst();
+    }
+}

@@ -1,0 +1,71 @@
+package io.davit.operator.runtime.apply;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.runtime.api.Kind;
+import io.fabric8.kubernetes.api.model.DeletionPropagation;
+import io.fabric8.kubernetes.api.model.Status;
+import io.fabric8.kubernetes.api.model.StatusCause;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** Decides whether an object whose update was rejected may be deleted and created again, and how. */
+final class Recreation {
+
+    /** Kubernetes has no machine-readable reason for an immutable field; these are the wordings of its validation and of CEL rules. */
+    private static final Pattern IMMUTABLE = Pattern.compile(
+            "immutable|updates to .{1,300} are forbidden|(may not|cannot|can not) (change|be (changed|updated|modified))"
+                    + "|may not add or remove containers|can not be unset|self ?== ?oldSelf",
+            Pattern.CASE_INSENSITIVE);
+
+    private Recreation() {}
+
+    /** The fields that made a request invalid; empty for any other error. */
+    static List<StatusCause> causes(KubernetesClientException rejection) {
+        Status status = rejection.getStatus();
+        return rejection.getCode() != 422 || status == null || status.getDetails() == null
+                ? List.of()
+                : status.getDetails().getCauses().stream()
+                        .filter(cause -> cause.getField() != null && cause.getMessage() != null)
+                        .toList();
+    }
+
+    /** Other rules for updates, such as "must not decrease", protect the object, and recreation must not bypass them. */
+    static boolean isForImmutableField(KubernetesClientException rejection) {
+        return causes(rejection).stream()
+                .anyMatch(cause -> IMMUTABLE.matcher(cause.getMessage()).find());
+    }
+
+    /**
+     * Creates the replacement in a dry run. The API server runs validation and admission before it finds that the name is taken.
+     *
+     * @throws KubernetesClientException if it would reject the replacement
+     */
+    static void validate(ApiClient api, Kind<?> kind, Manifest replacement) {
+        try {
+            String path = kind.path(replacement.key().namespace()) + "?dryRun=All&fieldValidation=Strict";
+            api.tell("POST", path, "application/json", replacement.tree());
+        } catch (KubernetesClientException e) {
+            if (e.getStatus() == null || !"AlreadyExists".equals(e.getStatus().getReason())) {
+                throw e;
+            }
+        }
+    }
+
+    static DeletionPropagation propagation(Part part, JsonNode replacement, JsonNode present) {
+        boolean orphan = switch (part.cascade()) {
+            case ORPHAN -> true;
+            case BACKGROUND -> false;
+            case AUTO ->
+                present.path("apiVersion").asText().equals("apps/v1")
+                        && present.path("kind").asText().equals("StatefulSet")
+                        && replacement.at("/spec/selector").equals(present.at("/spec/selector"))
+                        && replacement
+                                .at("/spec/serviceName")
+                                .asText()
+                                .equals(present.at("/spec/serviceName").asText());
+        };
+        return orphan ? DeletionPropagation.ORPHAN : DeletionPropagation.BACKGROUND;
+    }
+}

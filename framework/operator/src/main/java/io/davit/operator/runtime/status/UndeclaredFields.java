@@ -1,0 +1,67 @@
+package io.davit.operator.runtime.status;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The framework's status fields that a hand-written CRD lacks. Server-side apply rejects the whole status for one of them, so they are omitted, and
+ * tried again after a minute in case the CRD was updated.
+ */
+final class UndeclaredFields {
+
+    static final String CONDITIONS = "conditions";
+    static final String GENERATION = "observedGeneration";
+
+    private static final Logger LOG = LoggerFactory.getLogger(UndeclaredFields.class);
+    private static final Duration MEMORY = Duration.ofMinutes(1);
+    private static final Pattern REJECTED = Pattern.compile(
+            "\\.status\\.(?:(conditions|observedGeneration)"
+                    + "|conditions\\[[^\\]]*]\\.(observedGeneration|lastTransitionTime|reason|message)): field not declared in schema");
+
+    private final String plural;
+
+    /** Since when each is omitted; fields of a condition are named {@code conditions.<field>}. */
+    private final Map<String, Instant> omitted = new ConcurrentHashMap<>();
+
+    UndeclaredFields(String plural) {
+        this.plural = plural;
+    }
+
+    /** Notes the fields that an error message of the API server names, and returns whether there are any. */
+    boolean learn(String rejection, Instant now) {
+        List<String> fields = REJECTED.matcher(rejection)
+                .results()
+                .map(found -> found.group(1) != null ? found.group(1) : CONDITIONS + "." + found.group(2))
+                .toList();
+        fields.forEach(field -> add(field, now));
+        return !fields.isEmpty();
+    }
+
+    void add(String field, Instant now) {
+        if (omitted.put(field, now) == null) {
+            LOG.warn(
+                    "The CRD of {} does not declare status.{}, which is therefore not written; add the field, or generate the CRD",
+                    plural,
+                    field);
+        }
+    }
+
+    void removeFrom(ObjectNode status, Instant now) {
+        omitted.forEach((field, since) -> {
+            if (now.isBefore(since.plus(MEMORY))) {
+                status.remove(field);
+                if (field.startsWith(CONDITIONS + ".")) {
+                    String name = field.substring(CONDITIONS.length() + 1);
+                    status.path(CONDITIONS).forEach(condition -> ((ObjectNode) condition).remove(name));
+                }
+            }
+        });
+    }
+}
