@@ -3,7 +3,7 @@ package io.davit.admission.cluster;
 import io.davit.model.GroupVersion;
 import io.davit.model.GroupVersionKind;
 import io.davit.model.GroupVersionResource;
-import java.net.HttpURLConnection;
+import io.davit.operator.runtime.discovery.Discovery;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -15,18 +15,12 @@ import tools.jackson.databind.node.ObjectNode;
 /** One version of a resource whose objects can be listed. */
 public record ServedResource(GroupVersionResource resource, GroupVersionKind kind, boolean namespaced) {
 
-    private static final String DISCOVERY = "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList";
-
     /** All that a cluster has; of each group the preferred version first. */
     public static List<ServedResource> discover(ClusterReader cluster) {
         List<ServedResource> all = new ArrayList<>();
         for (String root : List.of("/api", "/apis")) {
-            ObjectNode groups = cluster.get(root, DISCOVERY);
-            if (!groups.path("kind").asString("").equals("APIGroupDiscoveryList")) {
-                throw new ClusterReader.Refused(
-                        HttpURLConnection.HTTP_NOT_ACCEPTABLE,
-                        "the cluster has no aggregated discovery: Kubernetes 1.30 or later is needed");
-            }
+            ObjectNode groups = cluster.get(root, Discovery.ACCEPT);
+            Discovery.requireAggregated(groups.path("kind").asString(""));
             for (JsonNode group : groups.path("items")) {
                 for (JsonNode version : group.path("versions")) {
                     GroupVersion in = new GroupVersion(

@@ -18,13 +18,25 @@ import java.util.Set;
  */
 public record Discovery(List<ServerResource> resources, Map<String, String> failed) {
 
-    private static final String ACCEPT = "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList";
+    /** Before 1.30, Kubernetes serves the same document as v2beta1. */
+    public static final String ACCEPT = "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList,"
+            + "application/json;g=apidiscovery.k8s.io;v=v2beta1;as=APIGroupDiscoveryList,application/json";
+
+    /** Fails unless a response to {@link #ACCEPT} has this kind: a legacy document would read as a server without resources. */
+    public static void requireAggregated(String kind) {
+        if (!kind.equals("APIGroupDiscoveryList")) {
+            throw new IllegalStateException(
+                    "the API server does not serve aggregated discovery: use Kubernetes 1.29 or later");
+        }
+    }
 
     public static Discovery read(ApiClient api) {
         Map<String, ServerResource> found = new LinkedHashMap<>();
         Map<String, String> failed = new LinkedHashMap<>();
         for (String root : List.of("/api", "/apis")) {
-            for (JsonNode group : api.read(root, ACCEPT, JsonNode.class).path("items")) {
+            JsonNode document = api.read(root, ACCEPT, JsonNode.class);
+            requireAggregated(document.path("kind").asText());
+            for (JsonNode group : document.path("items")) {
                 String name = group.path("metadata").path("name").asText("");
                 for (JsonNode version : group.path("versions")) {
                     if (version.path("freshness").asText("Current").equals("Stale")) {
