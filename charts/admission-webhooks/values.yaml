@@ -64,14 +64,34 @@ webhooks:
     # By default an Issuer of the release's own.
     issuerRef: {}
 
+# Shared with a parent chart and its other subcharts.
+global:
+  # Comes before image.repository, such as registry.example.com/team.
+  imageRegistry: ""
+  # Added to imagePullSecrets. Names, or objects with a name.
+  imagePullSecrets: []
+  # Used where priorityClassName is empty.
+  priorityClassName: ""
+  # Merged with commonLabels.
+  commonLabels: {}
+
 image:
   repository: davit-admission-webhooks
   # By default the chart's appVersion.
   tag: ""
+  # Such as sha256:…; it takes precedence over the tag.
+  digest: ""
   pullPolicy: IfNotPresent
 imagePullSecrets: []
 
 replicas: 2
+# Of the Deployment. By default a new replica is ready before an old one stops.
+strategy: {}
+podDisruptionBudget:
+  enabled: true
+  # Set one of these. The default is maxUnavailable: 1.
+  # minAvailable: 1
+  # maxUnavailable: 1
 priorityClassName: ""
 
 # Further variables, such as those with a valueFrom.
@@ -89,7 +109,11 @@ serviceAccount:
 
 managementPort: 8081
 
-# For the Prometheus operator.
+# Serves /actuator/prometheus on managementPort, with a Service and prometheus.io annotations.
+metrics:
+  enabled: true
+
+# For the Prometheus operator, in place of the annotations.
 serviceMonitor:
   enabled: false
   interval: 30s
@@ -130,3 +154,10 @@ podAnnotations: {}
 nodeSelector: {}
 tolerations: []
 affinity: {}
+# By default the replicas prefer different nodes. A constraint without a labelSelector selects them.
+topologySpreadConstraints: []
+
+# Labels for every object and pod of the release. They never change a selector.
+commonLabels: {}
+# Further manifests, as objects or strings. They are not evaluated as templates.
+extraObjects: []

@@ -1,11 +1,19 @@
 global:
   # What comes before the name of the image, such as registry.example.com/davit.
   imageRegistry: ""
+  # Added to imagePullSecrets. Names, or objects with a name.
+  imagePullSecrets: []
+  # Used where priorityClassName is empty.
+  priorityClassName: ""
+  # Merged with commonLabels.
+  commonLabels: {}
 
 image:
   repository: davit
   # By default the chart's appVersion.
   tag: ""
+  # Such as sha256:…; it takes precedence over the tag.
+  digest: ""
   pullPolicy: IfNotPresent
 imagePullSecrets: []
 
@@ -74,3 +82,10 @@ volumeMounts: []
 nodeSelector: {}
 tolerations: []
 affinity: {}
+# A constraint without a labelSelector spreads the virtual clusters of the namespace.
+topologySpreadConstraints: []
+
+# Labels for every object and pod of the release. They never change a selector.
+commonLabels: {}
+# Further manifests, as objects or strings. They are not evaluated as templates.
+extraObjects: []

@@ -1,13 +1,33 @@
+# Shared with a parent chart and its other subcharts.
+global:
+  # Comes before image.repository, such as registry.example.com/team.
+  imageRegistry: ""
+  # Added to imagePullSecrets. Names, or objects with a name.
+  imagePullSecrets: []
+  # Used where priorityClassName is empty.
+  priorityClassName: ""
+  # Merged with commonLabels.
+  commonLabels: {}
+
 image:
   repository: davit-etcd-snapshot
   # By default the chart's appVersion.
   tag: ""
+  # Such as sha256:…; it takes precedence over the tag.
+  digest: ""
   pullPolicy: IfNotPresent
 imagePullSecrets: []
 
 replicas: 1
 # Of several replicas one acts, the others wait to take over. Without it there can be only one.
 leaderElection: true
+# Of the Deployment. The default is RollingUpdate, or Recreate without leaderElection.
+strategy: {}
+podDisruptionBudget:
+  enabled: false
+  # Set one of these. The default is maxUnavailable: 1.
+  # minAvailable: 1
+  # maxUnavailable: 1
 
 # Namespaces to watch. Empty for all; the operator then needs rights in the whole cluster.
 watchNamespaces: []
@@ -24,6 +44,8 @@ crds:
 
 rbac:
   create: true
+  # Adds the CRDs in files/rbac/aggregated.yaml to the built-in roles view, edit and admin.
+  aggregate: true
 
 serviceAccount:
   create: true
@@ -35,7 +57,11 @@ serviceAccount:
 probes: true
 managementPort: 8081
 
-# For the Prometheus operator. The application needs io.micrometer:micrometer-registry-prometheus.
+# Serves /actuator/prometheus on managementPort, with a Service and prometheus.io annotations. Needs io.micrometer:micrometer-registry-prometheus.
+metrics:
+  enabled: true
+
+# For the Prometheus operator, in place of the annotations.
 serviceMonitor:
   enabled: false
   interval: 30s
@@ -78,3 +104,25 @@ volumeMounts: []
 nodeSelector: {}
 tolerations: []
 affinity: {}
+# A constraint without a labelSelector selects the operator's pods.
+topologySpreadConstraints: []
+priorityClassName: ""
+
+# Labels for every object and pod of the release. They never change a selector.
+commonLabels: {}
+# Further manifests, as objects or strings. They are not evaluated as templates.
+extraObjects: []
+
+# A BackupLocation in the release's namespace, created if spec is not empty. Helm never deletes it.
+backupLocation:
+  name: etcd
+  # Such as {s3: {bucket: backups, secretRef: {name: s3-login}}}; see kubectl explain backuplocation.spec.
+  spec: {}
+
+# The spec of each EtcdSnapshotSchedule by its name, in the release's namespace. locationRef defaults to backupLocation.
+# Helm never deletes one: set suspend to true, or remove it here and delete it with kubectl.
+# schedules:
+#   main:
+#     schedule: "0 * * * *"
+#     etcd: {endpoints: ["https://10.0.0.1:2379"], secretRef: {name: etcd-client}}
+schedules: {}

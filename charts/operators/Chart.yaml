@@ -2,6 +2,7 @@ apiVersion: v2
 name: davit-operators
 version: '0.1.0-SNAPSHOT'
 appVersion: '0.1.0-SNAPSHOT'
+kubeVersion: '>=1.30.0-0'
 description: Davit's operators for backups, snapshots of etcd and autoscaling, and its admission webhook service.
 dependencies:
 - name: davit-backup

@@ -12,7 +12,7 @@ except .Release, where the first of them marks the CRD as rendered.
 {{- $shared := $.Files.Get (printf "files/shared/%s" (base $path)) }}
 {{- if not $shared }}
 ---
-{{ $crd }}
+{{ include "davit.labeled" (list $ $crd) }}
 {{- else if not (hasKey $.Release $path) }}
 {{- $_ := set $.Release $path true }}
 {{- range $text := prepend (splitList "\n---\n" $shared) $crd }}
@@ -21,7 +21,7 @@ except .Release, where the first of them marks the CRD as rendered.
 {{- $owner := dig "metadata" "annotations" dict $present }}
 {{- if or (not $present) (and (eq (get $owner "meta.helm.sh/release-name") $.Release.Name) (eq (get $owner "meta.helm.sh/release-namespace") $.Release.Namespace)) }}
 ---
-{{ trim $text }}
+{{ include "davit.labeled" (list $ (trim $text)) }}
 {{- end }}
 {{- end }}
 {{- end }}

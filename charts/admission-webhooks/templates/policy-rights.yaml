@@ -54,5 +54,5 @@ roleRef:
 subjects:
 - kind: ServiceAccount
   name: {{ include "davit.serviceAccount" . }}
-  namespace: {{ .Release.Namespace }}
+  namespace: {{ toYaml .Release.Namespace }}
 {{- end }}

@@ -2,30 +2,24 @@
 {{- $name := printf "%s-watchdog" (include "davit.name" .) }}
 {{- $clusterName := include "davit.clusterName" . }}
 {{- $labels := include "davit.labels" . }}
+{{- $selector := dict "app.kubernetes.io/name" (printf "%s-watchdog" .Chart.Name) "app.kubernetes.io/instance" .Release.Name }}
 {{- $hostNetwork := ternary .Values.watchdog.hostNetwork (eq .Values.failurePolicy "Fail") (kindIs "bool" .Values.watchdog.hostNetwork) -}}
 apiVersion: apps/v1
 kind: Deployment
 metadata:
   name: {{ $name }}
-  namespace: {{ .Release.Namespace }}
+  namespace: {{ toYaml .Release.Namespace }}
   labels: {{- $labels | nindent 4 }}
 spec:
   selector:
-    matchLabels:
-      app.kubernetes.io/name: {{ .Chart.Name }}-watchdog
-      app.kubernetes.io/instance: {{ .Release.Name }}
+    matchLabels: {{- toYaml $selector | nindent 6 }}
   template:
     metadata:
-      labels:
-        app.kubernetes.io/name: {{ .Chart.Name }}-watchdog
-        app.kubernetes.io/instance: {{ .Release.Name }}
-        {{- with .Values.podLabels }}
-        {{- toYaml . | nindent 8 }}
-        {{- end }}
+      labels: {{- mergeOverwrite (include "davit.commonLabels" . | fromYaml) (.Values.podLabels | default dict) $selector | toYaml | nindent 8 }}
     spec:
       serviceAccountName: {{ $name }}
       hostNetwork: {{ $hostNetwork }}
-      {{- include "davit.pod" . | trim | nindent 6 }}
+      {{- include "davit.pod" . | nindent 6 }}
       containers:
       - name: watchdog
         {{- include "davit.container" . | nindent 8 }}
@@ -65,7 +59,7 @@ apiVersion: v1
 kind: ServiceAccount
 metadata:
   name: {{ $name }}
-  namespace: {{ .Release.Namespace }}
+  namespace: {{ toYaml .Release.Namespace }}
   labels: {{- $labels | nindent 4 }}
 {{- if .Values.rbac.create }}
 ---
@@ -92,13 +86,13 @@ roleRef:
 subjects:
 - kind: ServiceAccount
   name: {{ $name }}
-  namespace: {{ .Release.Namespace }}
+  namespace: {{ toYaml .Release.Namespace }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
   name: {{ $name }}
-  namespace: {{ .Release.Namespace }}
+  namespace: {{ toYaml .Release.Namespace }}
   labels: {{- $labels | nindent 4 }}
 rules:
 # A dry run tells whether the API server reaches the webhooks.
@@ -110,7 +104,7 @@ apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
   name: {{ $name }}
-  namespace: {{ .Release.Namespace }}
+  namespace: {{ toYaml .Release.Namespace }}
   labels: {{- $labels | nindent 4 }}
 roleRef:
   apiGroup: rbac.authorization.k8s.io
@@ -119,6 +113,6 @@ roleRef:
 subjects:
 - kind: ServiceAccount
   name: {{ $name }}
-  namespace: {{ .Release.Namespace }}
+  namespace: {{ toYaml .Release.Namespace }}
 {{- end }}
 {{- end }}

@@ -1,4 +1,4 @@
 {{- /* Of several releases in a cluster, the one that installs the definitions has the rules for them, too. */}}
 {{- if .Values.crds.install }}
-{{ .Files.Get "files/policies/access.yaml" }}
+{{ include "davit.labeled" (list . (.Files.Get "files/policies/access.yaml")) }}
 {{- end }}

@@ -3,12 +3,8 @@ apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:
   name: {{ include "davit.name" . }}
-  namespace: {{ .Release.Namespace }}
-  labels:
-    {{- include "davit.labels" . | nindent 4 }}
-    {{- with .Values.alerts.labels }}
-    {{- toYaml . | nindent 4 }}
-    {{- end }}
+  namespace: {{ toYaml .Release.Namespace }}
+  labels: {{- include "davit.labelsWith" (list . .Values.alerts.labels) | nindent 4 }}
 spec:
   groups:
   {{- range $path, $text := .Files.Glob "files/alerts/*.yaml" }}

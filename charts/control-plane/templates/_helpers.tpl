@@ -16,9 +16,9 @@ app.kubernetes.io/instance: {{ .Release.Name | quote }}
 {{- end }}
 
 {{- define "controlPlane.labels" -}}
-{{ include "controlPlane.selector" . }}
-app.kubernetes.io/version: {{ .Chart.AppVersion | replace "+" "_" | trunc 63 | quote }}
-app.kubernetes.io/managed-by: {{ .Release.Service }}
+{{- mergeOverwrite (dict "app.kubernetes.io/version" (.Chart.AppVersion | replace "+" "_" | trunc 63))
+  (.Values.global.commonLabels | default dict) (.Values.commonLabels | default dict)
+  (include "controlPlane.selector" . | fromYaml) (dict "app.kubernetes.io/managed-by" .Release.Service) | toYaml }}
 {{- end }}
 
 {{- define "controlPlane.metadata" -}}

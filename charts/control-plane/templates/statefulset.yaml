@@ -1,5 +1,10 @@
 {{- $name := include "controlPlane.name" . }}
 {{- $host := include "controlPlane.host" . }}
+{{- $pullSecrets := list }}
+{{- range concat (.Values.global.imagePullSecrets | default list) (.Values.imagePullSecrets | default list) }}
+{{- $pullSecrets = append $pullSecrets (ternary (dict "name" .) . (kindIs "string" .)) }}
+{{- end }}
+{{- $tag := .Values.image.tag | default (empty .Values.image.digest | ternary .Chart.AppVersion "") }}
 {{- $names := concat (list $name (printf "%s.%s" $name .Release.Namespace) $host (printf "%s.%s" $host .Values.clusterDomain)) .Values.tlsSans -}}
 apiVersion: apps/v1
 kind: StatefulSet
@@ -13,26 +18,23 @@ spec:
   template:
     metadata:
       labels:
-        {{- include "controlPlane.labels" . | nindent 8 }}
-        {{- with .Values.podLabels }}
-        {{- toYaml . | nindent 8 }}
-        {{- end }}
+        {{- mergeOverwrite (include "controlPlane.labels" . | fromYaml) (.Values.podLabels | default dict) (include "controlPlane.selector" . | fromYaml) | toYaml | nindent 8 }}
       {{- with .Values.podAnnotations }}
       annotations: {{- toYaml . | nindent 8 }}
       {{- end }}
     spec:
       serviceAccountName: {{ $name | quote }}
       enableServiceLinks: false
-      {{- with .Values.imagePullSecrets }}
+      {{- with uniq $pullSecrets }}
       imagePullSecrets: {{- toYaml . | nindent 6 }}
       {{- end }}
-      {{- with .Values.priorityClassName }}
+      {{- with .Values.priorityClassName | default .Values.global.priorityClassName }}
       priorityClassName: {{ . | quote }}
       {{- end }}
       securityContext: {{- toYaml .Values.podSecurityContext | nindent 8 }}
       containers:
       - name: davit
-        image: "{{ with .Values.global.imageRegistry }}{{ . }}/{{ end }}{{ .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}"
+        image: "{{ with .Values.global.imageRegistry }}{{ . }}/{{ end }}{{ .Values.image.repository }}{{ with $tag }}:{{ . }}{{ end }}{{ with .Values.image.digest }}@{{ . }}{{ end }}"
         imagePullPolicy: {{ .Values.image.pullPolicy }}
         args:
         - up
@@ -90,6 +92,13 @@ spec:
       {{- end }}
       {{- with .Values.nodeSelector }}
       nodeSelector: {{- toYaml . | nindent 8 }}
+      {{- end }}
+      {{- with .Values.topologySpreadConstraints }}
+      {{- $clusters := dict "matchLabels" (dict "app.kubernetes.io/name" $.Chart.Name) }}
+      topologySpreadConstraints:
+      {{- range . }}
+      - {{ set (deepCopy .) "labelSelector" (dig "labelSelector" $clusters .) | toJson }}
+      {{- end }}
       {{- end }}
       {{- with .Values.tolerations }}
       tolerations: {{- toYaml . | nindent 6 }}

@@ -15,12 +15,13 @@
 
 {{- define "davit.selector" -}}
 app.kubernetes.io/name: {{ .Chart.Name }}
-app.kubernetes.io/instance: {{ .Release.Name }}
+app.kubernetes.io/instance: {{ toYaml .Release.Name }}
 {{- end }}
 
+{{- /* Common labels replace neither the selector nor the label by which Helm knows its objects. */}}
 {{- define "davit.labels" -}}
-{{ include "davit.selector" . }}
-app.kubernetes.io/version: {{ .Chart.AppVersion | replace "+" "_" | trunc 63 | quote }}
-app.kubernetes.io/managed-by: {{ .Release.Service }}
-helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" | trunc 63 | trimSuffix "-" }}
+{{- $versions := dict "app.kubernetes.io/version" (.Chart.AppVersion | replace "+" "_" | trunc 63)
+  "helm.sh/chart" (printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" | trunc 63 | trimSuffix "-") }}
+{{- mergeOverwrite $versions (include "davit.commonLabels" . | fromYaml) (include "davit.selector" . | fromYaml)
+  (dict "app.kubernetes.io/managed-by" .Release.Service) | toYaml }}
 {{- end }}

@@ -5,12 +5,8 @@ apiVersion: v1
 kind: ConfigMap
 metadata:
   name: {{ include "davit.name" $ }}-{{ base $path | trimSuffix ".json" }}
-  namespace: {{ $.Release.Namespace }}
-  labels:
-    {{- include "davit.labels" $ | nindent 4 }}
-    {{- with $.Values.dashboards.labels }}
-    {{- toYaml . | nindent 4 }}
-    {{- end }}
+  namespace: {{ toYaml $.Release.Namespace }}
+  labels: {{- include "davit.labelsWith" (list $ $.Values.dashboards.labels) | nindent 4 }}
 data:
   {{ base $path }}: |
     {{- $.Files.Get $path | trim | nindent 4 }}

@@ -1,43 +1,41 @@
 {{- if and (gt (int .Values.replicas) 1) (not .Values.leaderElection) }}
 {{- fail "several replicas need leaderElection: true, or all of them act at once" }}
 {{- end }}
+{{- $strategy := .Values.strategy | default dict }}
+{{- if not .Values.leaderElection }}
+{{- if and $strategy (ne ($strategy.type | default "") "Recreate") }}
+{{- fail "a rolling update needs leaderElection: true, or the old and the new pod act at once" }}
+{{- end }}
+{{- $strategy = dict "type" "Recreate" }}
+{{- else if ne ($strategy.type | default "") "Recreate" }}
+{{- /* Kubernetes' defaults, spelled out: server-side apply can change to Recreate only if it owns them. */}}
+{{- $strategy = dict "type" "RollingUpdate" "rollingUpdate" (mergeOverwrite (dict "maxSurge" "25%" "maxUnavailable" "25%") ($strategy.rollingUpdate | default dict)) }}
+{{- end }}
 {{- $webhooks := .Values.webhooks | default dict }}
 {{- $converts := and $webhooks.enabled (.Files.Get "files/webhooks/converted.yaml" | fromYamlArray) }}
 apiVersion: apps/v1
 kind: Deployment
 metadata:
   name: {{ include "davit.name" . }}
-  namespace: {{ .Release.Namespace }}
+  namespace: {{ toYaml .Release.Namespace }}
   labels: {{- include "davit.labels" . | nindent 4 }}
 spec:
   replicas: {{ .Values.replicas }}
-  {{- if not .Values.leaderElection }}
-  strategy:
-    type: Recreate
-  {{- end }}
+  strategy: {{- toYaml $strategy | nindent 4 }}
   selector:
     matchLabels: {{- include "davit.selector" . | nindent 6 }}
   template:
     metadata:
-      labels:
-        {{- include "davit.labels" . | nindent 8 }}
-        {{- with .Values.podLabels }}
-        {{- toYaml . | nindent 8 }}
-        {{- end }}
-      {{- with .Values.podAnnotations }}
+      labels: {{- include "davit.labelsWith" (list . .Values.podLabels) | nindent 8 }}
+      {{- with include "davit.podAnnotations" . | fromYaml }}
       annotations: {{- toYaml . | nindent 8 }}
       {{- end }}
     spec:
       serviceAccountName: {{ include "davit.serviceAccount" . }}
-      {{- with .Values.imagePullSecrets }}
-      imagePullSecrets: {{- toYaml . | nindent 6 }}
-      {{- end }}
-      securityContext: {{- toYaml .Values.podSecurityContext | nindent 8 }}
+      {{- include "davit.pod" . | nindent 6 }}
       containers:
       - name: operator
-        image: "{{ with (.Values.global).imageRegistry }}{{ . }}/{{ end }}{{ .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}"
-        imagePullPolicy: {{ .Values.image.pullPolicy }}
-        securityContext: {{- toYaml .Values.securityContext | nindent 10 }}
+        {{- include "davit.container" . | nindent 8 }}
         env:
         - name: JAVA_TOOL_OPTIONS
           value: {{ .Values.javaOptions | quote }}
@@ -51,9 +49,8 @@ spec:
           value: {{ .Values.managementPort | quote }}
         - name: MANAGEMENT_ENDPOINT_HEALTH_PROBES_ENABLED
           value: "true"
-        {{- if .Values.serviceMonitor.enabled }}
-        - name: MANAGEMENT_ENDPOINTS_WEB_EXPOSURE_INCLUDE
-          value: health,operators,prometheus
+        {{- if include "davit.servesMetrics" . }}
+        {{- include "davit.exposure" (list . (.Values.serviceMonitor.enabled | ternary "health,operators,prometheus" "health,prometheus")) | nindent 8 }}
         {{- end }}
         {{- with .Values.webhooks }}
         - name: DAVIT_WEBHOOK_ENABLED
@@ -136,8 +133,8 @@ spec:
       {{- with .Values.volumes }}
       {{- toYaml . | nindent 6 }}
       {{- end }}
-      {{- with .Values.nodeSelector }}
-      nodeSelector: {{- toYaml . | nindent 8 }}
+      {{- with .Values.topologySpreadConstraints }}
+      topologySpreadConstraints: {{- include "davit.topologySpreadConstraints" (list $ .) | nindent 6 }}
       {{- end }}
       {{- with .Values.tolerations }}
       tolerations: {{- toYaml . | nindent 6 }}
@@ -145,3 +142,7 @@ spec:
       {{- with .Values.affinity }}
       affinity: {{- toYaml . | nindent 8 }}
       {{- end }}
+{{- if (.Values.podDisruptionBudget).enabled }}
+---
+{{ include "davit.podDisruptionBudget" . }}
+{{- end }}

@@ -9,7 +9,7 @@ apiVersion: v1
 kind: ReplicationController
 metadata:
   name: {{ include "davit.name" . }}-canary
-  namespace: {{ $namespace }}
+  namespace: {{ toYaml $namespace }}
   labels: {{- include "davit.labels" . | nindent 4 }}
 spec:
   replicas: 0
@@ -17,21 +17,20 @@ spec:
     metadata:
       labels:
         app.kubernetes.io/name: {{ .Chart.Name }}-canary
-        app.kubernetes.io/instance: {{ .Release.Name }}
+        app.kubernetes.io/instance: {{ toYaml .Release.Name }}
     spec:
       automountServiceAccountToken: false
       securityContext: {{- toYaml .Values.podSecurityContext | nindent 8 }}
       containers:
       - name: never-started
-        image: "{{ with (.Values.global).imageRegistry }}{{ . }}/{{ end }}{{ .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}"
-        securityContext: {{- toYaml .Values.securityContext | nindent 10 }}
+        {{- include "davit.container" . | nindent 8 }}
         resources: {{- toYaml .Values.resources | nindent 10 }}
 ---
 apiVersion: autoscaling/v2
 kind: HorizontalPodAutoscaler
 metadata:
   name: {{ include "davit.name" . }}
-  namespace: {{ $namespace }}
+  namespace: {{ toYaml $namespace }}
   labels: {{- include "davit.labels" . | nindent 4 }}
 spec:
   maxReplicas: 1

@@ -1,9 +1,10 @@
-{{- if .Values.serviceMonitor.enabled }}
+{{- /* Not every release name is valid for a Service. The pods' annotations work without one. */}}
+{{- if or .Values.serviceMonitor.enabled (and (include "davit.servesMetrics" .) (regexMatch "^[a-z][-a-z0-9]*$" (include "davit.name" .))) }}
 apiVersion: v1
 kind: Service
 metadata:
   name: {{ include "davit.name" . }}-metrics
-  namespace: {{ .Release.Namespace }}
+  namespace: {{ toYaml .Release.Namespace }}
   labels: {{- include "davit.labels" . | nindent 4 }}
 spec:
   clusterIP: None
@@ -12,17 +13,15 @@ spec:
   - name: management
     port: {{ .Values.managementPort }}
     targetPort: management
+{{- end }}
+{{- if .Values.serviceMonitor.enabled }}
 ---
 apiVersion: monitoring.coreos.com/v1
 kind: ServiceMonitor
 metadata:
   name: {{ include "davit.name" . }}
-  namespace: {{ .Release.Namespace }}
-  labels:
-    {{- include "davit.labels" . | nindent 4 }}
-    {{- with .Values.serviceMonitor.labels }}
-    {{- toYaml . | nindent 4 }}
-    {{- end }}
+  namespace: {{ toYaml .Release.Namespace }}
+  labels: {{- include "davit.labelsWith" (list . .Values.serviceMonitor.labels) | nindent 4 }}
 spec:
   selector:
     matchLabels: {{- include "davit.selector" . | nindent 6 }}

@@ -12,12 +12,13 @@
   "interval" "10s" "excluded-namespaces" .Values.excludedNamespaces "watchdog" .Values.watchdog.enabled }}
 {{- if $certManager }}
 {{- $_ := set $webhook "certificates" "/etc/davit/webhook" }}
-{{- end -}}
+{{- end }}
+{{- $spread := list (dict "maxSkew" 1 "topologyKey" "kubernetes.io/hostname" "whenUnsatisfiable" "ScheduleAnyway") -}}
 apiVersion: v1
 kind: ConfigMap
 metadata:
   name: {{ $name }}-policies
-  namespace: {{ .Release.Namespace }}
+  namespace: {{ toYaml .Release.Namespace }}
   labels: {{- include "davit.labels" . | nindent 4 }}
 # As bytes, so that a file in any encoding arrives as it was saved.
 binaryData:
@@ -29,32 +30,32 @@ apiVersion: apps/v1
 kind: Deployment
 metadata:
   name: {{ $name }}
-  namespace: {{ .Release.Namespace }}
+  namespace: {{ toYaml .Release.Namespace }}
   labels: {{- include "davit.labels" . | nindent 4 }}
 spec:
   replicas: {{ .Values.replicas }}
-  # A replica with a wrong policy does not start, and then none of the old ones is stopped.
   strategy:
+    {{- with .Values.strategy }}
+    {{- toYaml . | nindent 4 }}
+    {{- else }}
+    # A replica with a wrong policy does not start, and then none of the old ones is stopped.
     rollingUpdate:
       maxUnavailable: 0
       maxSurge: 1
+    {{- end }}
   selector:
     matchLabels: {{- include "davit.selector" . | nindent 6 }}
   template:
     metadata:
-      labels:
-        {{- include "davit.labels" . | nindent 8 }}
-        {{- with .Values.podLabels }}
-        {{- toYaml . | nindent 8 }}
-        {{- end }}
+      labels: {{- include "davit.labelsWith" (list . .Values.podLabels) | nindent 8 }}
       annotations:
         checksum/policies: {{ toJson .Values.policies.files | sha256sum }}
-        {{- with .Values.podAnnotations }}
+        {{- with include "davit.podAnnotations" . | fromYaml }}
         {{- toYaml . | nindent 8 }}
         {{- end }}
     spec:
       serviceAccountName: {{ include "davit.serviceAccount" . }}
-      {{- include "davit.pod" . | trim | nindent 6 }}
+      {{- include "davit.pod" . | nindent 6 }}
       containers:
       - name: service
         {{- include "davit.container" . | nindent 8 }}
@@ -63,8 +64,7 @@ spec:
           value: {{ .Values.javaOptions | quote }}
         - name: SERVER_PORT
           value: {{ .Values.managementPort | quote }}
-        - name: MANAGEMENT_ENDPOINTS_WEB_EXPOSURE_INCLUDE
-          value: health,prometheus
+        {{- include "davit.exposure" (list . (empty (include "davit.servesMetrics" .) | ternary "health" "health,prometheus")) | nindent 8 }}
         - name: SPRING_APPLICATION_JSON
           value: {{ dict "davit" (dict "admission" $admission "webhook" $webhook) | toJson | quote }}
         {{- with .Values.env }}
@@ -114,27 +114,14 @@ spec:
         secret:
           secretName: {{ include "davit.clusterName" . }}-webhook-tls
       {{- end }}
-      topologySpreadConstraints:
-      - maxSkew: 1
-        topologyKey: kubernetes.io/hostname
-        whenUnsatisfiable: ScheduleAnyway
-        labelSelector:
-          matchLabels: {{- include "davit.selector" . | nindent 12 }}
+      topologySpreadConstraints: {{- include "davit.topologySpreadConstraints" (list . (.Values.topologySpreadConstraints | default $spread)) | nindent 6 }}
       {{- with .Values.tolerations }}
       tolerations: {{- toYaml . | nindent 6 }}
       {{- end }}
       {{- with .Values.affinity }}
       affinity: {{- toYaml . | nindent 8 }}
       {{- end }}
+{{- if dig "enabled" true (.Values.podDisruptionBudget | default dict) }}
 ---
-apiVersion: policy/v1
-kind: PodDisruptionBudget
-metadata:
-  name: {{ $name }}
-  namespace: {{ .Release.Namespace }}
-  labels: {{- include "davit.labels" . | nindent 4 }}
-spec:
-  maxUnavailable: 1
-  unhealthyPodEvictionPolicy: AlwaysAllow
-  selector:
-    matchLabels: {{- include "davit.selector" . | nindent 6 }}
+{{ include "davit.podDisruptionBudget" . }}
+{{- end }}

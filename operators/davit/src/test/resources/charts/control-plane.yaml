@@ -6,10 +6,10 @@ metadata:
   name: "blue"
   namespace: "strict"
   labels:
-    app.kubernetes.io/name: davit-control-plane
-    app.kubernetes.io/instance: "blue"
-    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
+    app.kubernetes.io/instance: blue
     app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: davit-control-plane
+    app.kubernetes.io/version: 0.1.0-SNAPSHOT
 spec:
   podSelector:
     matchLabels:
@@ -29,11 +29,10 @@ metadata:
   name: "blue"
   namespace: "strict"
   labels:
-    app.kubernetes.io/name: davit-control-plane
-    app.kubernetes.io/instance: "blue"
-    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
+    app.kubernetes.io/instance: blue
     app.kubernetes.io/managed-by: Helm
-
+    app.kubernetes.io/name: davit-control-plane
+    app.kubernetes.io/version: 0.1.0-SNAPSHOT
 ---
 # Source: davit-control-plane/templates/kubeconfig.yaml
 apiVersion: v1
@@ -42,11 +41,10 @@ metadata:
   name: blue-kubeconfig
   namespace: "strict"
   labels:
-    app.kubernetes.io/name: davit-control-plane
-    app.kubernetes.io/instance: "blue"
-    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
+    app.kubernetes.io/instance: blue
     app.kubernetes.io/managed-by: Helm
-
+    app.kubernetes.io/name: davit-control-plane
+    app.kubernetes.io/version: 0.1.0-SNAPSHOT
 ---
 # Source: davit-control-plane/templates/kubeconfig.yaml
 apiVersion: rbac.authorization.k8s.io/v1
@@ -55,16 +53,15 @@ metadata:
   name: "blue"
   namespace: "strict"
   labels:
-    app.kubernetes.io/name: davit-control-plane
-    app.kubernetes.io/instance: "blue"
-    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
+    app.kubernetes.io/instance: blue
     app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: davit-control-plane
+    app.kubernetes.io/version: 0.1.0-SNAPSHOT
 rules:
 - apiGroups: [""]
   resources: [secrets]
   resourceNames: [blue-kubeconfig]
   verbs: [patch]
-
 ---
 # Source: davit-control-plane/templates/kubeconfig.yaml
 apiVersion: rbac.authorization.k8s.io/v1
@@ -73,10 +70,10 @@ metadata:
   name: "blue"
   namespace: "strict"
   labels:
-    app.kubernetes.io/name: davit-control-plane
-    app.kubernetes.io/instance: "blue"
-    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
+    app.kubernetes.io/instance: blue
     app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: davit-control-plane
+    app.kubernetes.io/version: 0.1.0-SNAPSHOT
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -94,10 +91,10 @@ metadata:
   name: "blue"
   namespace: "strict"
   labels:
-    app.kubernetes.io/name: davit-control-plane
-    app.kubernetes.io/instance: "blue"
-    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
+    app.kubernetes.io/instance: blue
     app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: davit-control-plane
+    app.kubernetes.io/version: 0.1.0-SNAPSHOT
 spec:
   type: ClusterIP
   selector:
@@ -109,7 +106,6 @@ spec:
   - name: https
     port: 443
     targetPort: https
-
 ---
 # Source: davit-control-plane/templates/statefulset.yaml
 apiVersion: apps/v1
@@ -118,10 +114,10 @@ metadata:
   name: "blue"
   namespace: "strict"
   labels:
-    app.kubernetes.io/name: davit-control-plane
-    app.kubernetes.io/instance: "blue"
-    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
+    app.kubernetes.io/instance: blue
     app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: davit-control-plane
+    app.kubernetes.io/version: 0.1.0-SNAPSHOT
 spec:
   # The embedded store has one server.
   replicas: 1
@@ -133,10 +129,10 @@ spec:
   template:
     metadata:
       labels:
-        app.kubernetes.io/name: davit-control-plane
-        app.kubernetes.io/instance: "blue"
-        app.kubernetes.io/version: "0.1.0-SNAPSHOT"
+        app.kubernetes.io/instance: blue
         app.kubernetes.io/managed-by: Helm
+        app.kubernetes.io/name: davit-control-plane
+        app.kubernetes.io/version: 0.1.0-SNAPSHOT
     spec:
       serviceAccountName: "blue"
       enableServiceLinks: false

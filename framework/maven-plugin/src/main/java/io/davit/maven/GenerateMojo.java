@@ -53,6 +53,10 @@ public final class GenerateMojo extends AbstractMojo {
     @Parameter(property = "davit.image", defaultValue = "${project.artifactId}")
     String image;
 
+    /** The oldest Kubernetes that the application supports, such as 1.30. The chart requires a newer one if its CRDs or webhooks do. */
+    @Parameter(property = "davit.kubeVersion")
+    String kubeVersion;
+
     /** The definitions of the last release, to compare with. Nothing is compared as long as there is no such folder. */
     @Parameter(defaultValue = "${project.basedir}/src/main/crds")
     File baseline;
@@ -95,6 +99,9 @@ public final class GenerateMojo extends AbstractMojo {
         settings.put("name", project.getArtifactId());
         settings.put("version", project.getVersion());
         settings.put("image", image);
+        if (kubeVersion != null) {
+            settings.put("kubeVersion", kubeVersion);
+        }
         if (project.getDescription() != null) {
             settings.put("description", project.getDescription());
         }

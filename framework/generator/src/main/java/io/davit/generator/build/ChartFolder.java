@@ -1,5 +1,6 @@
 package io.davit.generator.build;
 
+import io.davit.generator.chart.ChartValues;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -21,6 +22,7 @@ final class ChartFolder {
         refuseOthers(folder);
         if (additions != null) {
             chart.putAll(new Folder(additions).read());
+            ChartValues.mergeExtra(chart);
         }
         chart.merge(MAIN, MADE, (text, made) -> made + text);
         new Folder(folder).write(chart, (file, text) -> true);

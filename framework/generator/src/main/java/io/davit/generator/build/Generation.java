@@ -40,6 +40,7 @@ public final class Generation {
      * <tr><td>{@code baseline}</td><td>a folder with the definitions of the last release</td></tr>
      * <tr><td>{@code update}</td><td>{@code true} writes the baseline anew</td></tr>
      * <tr><td>{@code name}, {@code version}, {@code description}, {@code image}</td><td>of the application</td></tr>
+     * <tr><td>{@code kubeVersion}</td><td>the oldest Kubernetes that it supports, such as {@code 1.30}</td></tr>
      * </table>
      *
      * @param warnings is told what does not stop a build
@@ -48,7 +49,7 @@ public final class Generation {
      */
     public static List<String> run(Map<String, String> settings, Consumer<String> warnings) {
         ClassLoader loader = Generation.class.getClassLoader();
-        Settings given = Settings.of(settings, WebServer.isIn(loader));
+        Settings given = Settings.of(settings, loader);
         List<Class<?>> classes = classes(given, loader);
         refuseMistakes(classes, loader);
         List<CustomResourceDefinition> definitions = Definitions.of(OwnKinds.of(classes), warnings);

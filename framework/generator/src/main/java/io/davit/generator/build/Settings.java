@@ -1,6 +1,7 @@
 package io.davit.generator.build;
 
 import io.davit.generator.chart.Application;
+import io.davit.generator.chart.KubeVersion;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -45,9 +46,10 @@ record Settings(
             "name",
             "version",
             "description",
-            "image");
+            "image",
+            "kubeVersion");
 
-    static Settings of(Map<String, String> given, boolean answersProbes) {
+    static Settings of(Map<String, String> given, ClassLoader loader) {
         refuseUnknown(given);
         String name = given.getOrDefault("name", "operator");
         return new Settings(
@@ -64,7 +66,11 @@ record Settings(
                         given.getOrDefault("version", "0.0.0"),
                         given.getOrDefault("description", ""),
                         given.getOrDefault("image", name),
-                        answersProbes));
+                        WebServer.isIn(loader),
+                        WebServer.servesMetrics(loader),
+                        given.containsKey("kubeVersion")
+                                ? KubeVersion.parse(given.get("kubeVersion"))
+                                : KubeVersion.OLDEST));
     }
 
     private static void refuseUnknown(Map<String, String> given) {

@@ -27,10 +27,14 @@ public final class Chart {
     private static final List<String> TEMPLATES = List.of(
             "templates/NOTES.txt",
             "templates/_helpers.tpl",
+            "templates/_resources.tpl",
+            "templates/_workload.tpl",
+            "templates/aggregated-roles.yaml",
             "templates/alerts.yaml",
             "templates/crds.yaml",
             "templates/dashboards.yaml",
             "templates/deployment.yaml",
+            "templates/extra-objects.yaml",
             "templates/rbac.yaml",
             "templates/serviceaccount.yaml",
             "templates/servicemonitor.yaml",
@@ -43,12 +47,14 @@ public final class Chart {
             Application application, Collection<CustomResourceDefinition> definitions, Collection<Right> rights) {
         SortedMap<String, String> files = new TreeMap<>();
         TEMPLATES.forEach(path -> files.put(path, resource(path)));
-        files.put("Chart.yaml", Yaml.of(chart(application)));
+        files.put("Chart.yaml", Yaml.of(chart(application.requiring(KubeVersion.of(definitions)))));
         files.put(
                 "values.yaml",
                 resource("values.yaml")
                         .replace("${image}", Yaml.text(application.image()))
-                        .replace("${probes}", String.valueOf(application.answersProbes())));
+                        .replace("${probes}", String.valueOf(application.answersProbes()))
+                        .replace("${metrics}", String.valueOf(application.servesMetrics())));
+        files.put("files/rbac/aggregated.yaml", aggregated(definitions));
         files.put("files/rbac/cluster.yaml", RoleRules.of(rights, Scope.CLUSTER));
         files.put("files/rbac/watched.yaml", RoleRules.of(rights, Scope.WATCHED));
         definitions.forEach(definition ->
@@ -62,12 +68,24 @@ public final class Chart {
         chart.put("name", ChartNames.name(application.name()));
         chart.put("version", ChartNames.version(application.version()));
         chart.put("appVersion", application.version());
+        chart.put("kubeVersion", application.kubeVersion().constraint());
         if (!application.description().isBlank()) {
             chart.put(
                     "description",
                     application.description().replaceAll("\\s+", " ").strip());
         }
         return chart;
+    }
+
+    /** Read access only: the classes do not show what the author of a resource can make the operator do with its permissions. */
+    private static String aggregated(Collection<CustomResourceDefinition> definitions) {
+        List<String> namespaced = definitions.stream()
+                .filter(definition -> "Namespaced".equals(definition.getSpec().getScope()))
+                .map(definition -> definition.getMetadata().getName())
+                .sorted()
+                .toList();
+        return "# Which built-in roles get access to which CRDs.\nview: [%s]\nedit: []\nadmin: []\n"
+                .formatted(String.join(", ", namespaced));
     }
 
     /** Helm deletes it neither when the release is uninstalled nor when an upgrade no longer has it: resources would go with it. */

@@ -12,9 +12,6 @@ import java.util.SortedMap;
 /** The chart of an application that the API server asks, with what a cluster needs for that. */
 public final class ChartWebhooks {
 
-    /** Before which part of the values' schema that of webhooks stands. */
-    private static final String NEXT = "    \"resources\": {";
-
     private ChartWebhooks() {}
 
     /**
@@ -30,15 +27,12 @@ public final class ChartWebhooks {
         List<CustomResourceDefinition> asking = definitions.stream()
                 .map(each -> converted.contains(each.getMetadata().getName()) ? asking(each) : each)
                 .toList();
-        SortedMap<String, String> files = Chart.of(application, asking, rights);
+        SortedMap<String, String> files = Chart.of(application.requiring(KubeVersion.WEBHOOKS), asking, rights);
         files.put("templates/webhooks.yaml", Chart.resource("templates/webhooks.yaml"));
         files.put(
                 "files/webhooks/converted.yaml",
                 Yaml.of(converted.stream().sorted().toList()));
-        files.merge("values.yaml", Chart.resource("webhooks.values.yaml"), String::concat);
-        files.computeIfPresent(
-                "values.schema.json",
-                (path, schema) -> schema.replace(NEXT, Chart.resource("webhooks.schema.json") + NEXT));
+        ChartValues.add(files, Chart.resource("webhooks.values.yaml"), Chart.resource("webhooks.schema.json"));
         return files;
     }
 

@@ -1,4 +1,3 @@
-
 # The API server asks the operator about writes, and has it convert between versions.
 webhooks:
   enabled: true

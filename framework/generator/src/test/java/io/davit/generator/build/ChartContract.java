@@ -20,11 +20,13 @@ import org.junit.jupiter.api.io.TempDir;
 public abstract class ChartContract {
 
     private final Path chart;
+    private final String kubeVersion;
     private final String description;
 
     /** @param chart its folder; what is installed is called {@code davit-} and the folder's name */
-    protected ChartContract(Path chart, String description) {
+    protected ChartContract(Path chart, String kubeVersion, String description) {
         this.chart = chart;
+        this.kubeVersion = kubeVersion;
         this.description = description;
     }
 
@@ -50,6 +52,8 @@ public abstract class ChartContract {
                 "davit-" + chart.getFileName(),
                 "version",
                 System.getProperty("davit.version"),
+                "kubeVersion",
+                kubeVersion,
                 "description",
                 description,
                 "chart",

@@ -3,6 +3,7 @@ package io.davit.generator.build;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.davit.generator.samples.schema.Schema;
 import io.davit.generator.samples.webpage.WebPage;
 import io.davit.operator.Admission;
@@ -127,6 +128,35 @@ class GenerationTest {
 
         assertThat(files("definitions")).containsExactly("webpages.example.com-v1.yml");
         assertThat(read("chart/files/rbac/watched.yaml")).contains("# WebPages.html");
+    }
+
+    @Test
+    void mergesExtraValuesAndTheirSchema() throws IOException {
+        write("additions/values.extra.yaml", "theme: dark\n");
+        assertThatThrownBy(this::generate).hasMessageContaining("values.extra.schema.json");
+        write("additions/values.extra.schema.json", "{\"theme\": {\"type\": \"string\"}}");
+
+        generate();
+
+        assertThat(files("chart")).noneMatch(file -> file.startsWith("values.extra"));
+        assertThat(read("chart/values.yaml")).contains("\nreplicas: 1\n").endsWith("\ntheme: dark\n");
+        assertThat(new ObjectMapper()
+                        .readTree(read("chart/values.schema.json"))
+                        .get("properties")
+                        .fieldNames())
+                .toIterable()
+                .contains("theme", "replicas");
+    }
+
+    @Test
+    void requiresTheNewerOfTheConfiguredAndTheNeededKubernetes() throws IOException {
+        settings.put("kubeVersion", "1.23");
+        generate();
+        assertThat(read("chart/Chart.yaml")).contains(">=1.25.0-0");
+
+        settings.put("kubeVersion", "1.31");
+        generate();
+        assertThat(read("chart/Chart.yaml")).contains(">=1.31.0-0");
     }
 
     @Test

@@ -2,12 +2,17 @@ package io.davit.generator.chart;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The helm on the PATH.
@@ -21,8 +26,42 @@ public record Helm(Path home) {
         return run(true, arguments);
     }
 
-    /** The same where it has to fail. */
-    String fail(String... arguments) throws IOException, InterruptedException {
+    /** Writes the files of a chart, and returns its directory. */
+    Path write(Map<String, String> files) throws IOException {
+        Path chart = home.resolve("chart");
+        for (Map.Entry<String, String> file : files.entrySet()) {
+            Path path = chart.resolve(file.getKey());
+            Files.createDirectories(path.getParent());
+            Files.writeString(path, file.getValue());
+        }
+        return chart;
+    }
+
+    /** The manifests of the release {@code shop} with these values, which are YAML. */
+    public List<JsonNode> template(Path chart, String values, String... flags)
+            throws IOException, InterruptedException {
+        Path file = Files.writeString(home.resolve("values.yaml"), values);
+        List<String> arguments = new ArrayList<>(List.of("template", "shop", chart.toString(), "-f", file.toString()));
+        arguments.addAll(List.of(flags));
+        String output = run(arguments.toArray(String[]::new));
+        return new YAMLMapper()
+                        .enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION)
+                        .readerFor(JsonNode.class)
+                        .<JsonNode>readValues(output.substring(output.indexOf("---\n")))
+                        .readAll()
+                        .stream()
+                        .filter(JsonNode::isObject)
+                        .toList();
+    }
+
+    public static List<JsonNode> ofKind(String kind, List<JsonNode> manifests) {
+        return manifests.stream()
+                .filter(each -> each.path("kind").asText().equals(kind))
+                .toList();
+    }
+
+    /** Runs it where it has to fail, and returns what it prints. */
+    public String fail(String... arguments) throws IOException, InterruptedException {
         return run(false, arguments);
     }
 

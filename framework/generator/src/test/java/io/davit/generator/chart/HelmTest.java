@@ -55,13 +55,7 @@ class HelmTest {
     }
 
     private String write(Map<String, String> files) throws IOException {
-        Path chart = folder.resolve("chart");
-        for (Map.Entry<String, String> file : files.entrySet()) {
-            Path path = chart.resolve(file.getKey());
-            Files.createDirectories(path.getParent());
-            Files.writeString(path, file.getValue());
-        }
-        return chart.toString();
+        return helm.write(files).toString();
     }
 
     @ParameterizedTest

@@ -10,6 +10,7 @@ class ChartTest extends ChartContract {
     ChartTest() {
         super(
                 CHART,
+                "1.30",
                 "Backs up objects and application data, restores each backup for a test, and brings back what was lost.");
     }
 }

@@ -8,6 +8,9 @@ class ChartTest extends ChartContract {
     static final Path CHART = Path.of("../../charts/hpa");
 
     ChartTest() {
-        super(CHART, "Scales workloads as their HorizontalPodAutoscalers say, in place of kube-controller-manager.");
+        super(
+                CHART,
+                "1.29",
+                "Scales workloads as their HorizontalPodAutoscalers say, in place of kube-controller-manager.");
     }
 }

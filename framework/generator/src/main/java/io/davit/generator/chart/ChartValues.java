@@ -1,0 +1,52 @@
+package io.davit.generator.chart;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.util.Map;
+
+/** Adds values to a chart's {@code values.yaml} and to its schema, which rejects unknown ones. */
+public final class ChartValues {
+
+    private static final String EXTRA_VALUES = "values.extra.yaml";
+    private static final String EXTRA_SCHEMA = "values.extra.schema.json";
+    private static final String PROPERTIES = "\n  \"properties\": {\n";
+
+    private ChartValues() {}
+
+    /** Merges {@code values.extra.yaml} and {@code values.extra.schema.json} into the chart's values and schema, and removes them from the files. */
+    public static void mergeExtra(Map<String, String> files) {
+        String values = files.remove(EXTRA_VALUES);
+        String schema = files.remove(EXTRA_SCHEMA);
+        if (values == null && schema == null) {
+            return;
+        }
+        if (values == null || schema == null || !isObject(schema)) {
+            throw new IllegalArgumentException(
+                    "chart: further values need both %s and %s, a JSON object with the schema of each value by its name"
+                            .formatted(EXTRA_VALUES, EXTRA_SCHEMA));
+        }
+        add(files, values, schema);
+    }
+
+    /** @param schemas a JSON object with the schema of each value by its name */
+    static void add(Map<String, String> files, String values, String schemas) {
+        String schema = files.getOrDefault("values.schema.json", "");
+        if (!schema.contains(PROPERTIES)) {
+            throw new IllegalArgumentException(
+                    "chart: %s extends only the generated values.schema.json".formatted(EXTRA_SCHEMA));
+        }
+        String properties = schemas.substring(schemas.indexOf('{') + 1, schemas.lastIndexOf('}'))
+                .strip();
+        files.merge("values.yaml", "\n" + values, String::concat);
+        files.put("values.schema.json", schema.replace(PROPERTIES, PROPERTIES + ("  " + properties + ",").indent(2)));
+    }
+
+    private static boolean isObject(String json) {
+        try {
+            var tree = new ObjectMapper().readTree(json);
+            return tree.isObject() && !tree.isEmpty();
+        } catch (JsonProcessingException e) {
+            throw new IllegalArgumentException("chart: " + EXTRA_SCHEMA + " is not JSON: " + e.getOriginalMessage(), e);
+        }
+    }
+}

@@ -1,0 +1,61 @@
+package io.davit.generator.chart;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
+import java.util.Collection;
+import java.util.Map;
+
+/**
+ * The oldest minor version of Kubernetes 1 on which a chart may be installed.
+ *
+ * @see <a href="https://helm.sh/docs/topics/charts/#the-kubeversion-field">The kubeVersion field</a>
+ */
+public record KubeVersion(int minor) {
+
+    /** Every operator uses server-side apply. */
+    public static final KubeVersion OLDEST = new KubeVersion(22);
+
+    /** Webhooks are registered with match conditions. */
+    static final KubeVersion WEBHOOKS = new KubeVersion(28);
+
+    private static final KubeVersion SELECTABLE_FIELDS = new KubeVersion(30);
+
+    /** Older servers drop or reject these fields of a validation rule. */
+    private static final Map<String, Integer> RULE_FIELDS =
+            Map.of("rule", 25, "messageExpression", 27, "reason", 28, "fieldPath", 28, "optionalOldSelf", 30);
+
+    /** @param text such as {@code 1.30} */
+    public static KubeVersion parse(String text) {
+        if (!text.matches("1\\.\\d{1,3}")) {
+            throw new IllegalArgumentException(
+                    "kubeVersion: '%s' is not a minor version of Kubernetes, such as 1.30".formatted(text));
+        }
+        return new KubeVersion(Integer.parseInt(text.substring(2)));
+    }
+
+    /** What the fields of these CRDs need. The API server itself rejects a CEL function that it does not have. */
+    static KubeVersion of(Collection<CustomResourceDefinition> crds) {
+        KubeVersion required = OLDEST;
+        JsonNode tree = new ObjectMapper().valueToTree(crds);
+        for (JsonNode crd : tree) {
+            if (crd.at("/spec/versions").valueStream().anyMatch(version -> version.has("selectableFields"))) {
+                required = required.max(SELECTABLE_FIELDS);
+            }
+        }
+        return tree.findValues("x-kubernetes-validations").stream()
+                .flatMap(JsonNode::valueStream)
+                .flatMap(JsonNode::propertyStream)
+                .map(field -> new KubeVersion(RULE_FIELDS.getOrDefault(field.getKey(), 0)))
+                .reduce(required, KubeVersion::max);
+    }
+
+    KubeVersion max(KubeVersion other) {
+        return other.minor > minor ? other : this;
+    }
+
+    /** With {@code -0}, because Helm takes a vendor's suffix, as in {@code v1.30.2-eks-123}, for a pre-release. */
+    String constraint() {
+        return ">=1." + minor + ".0-0";
+    }
+}

@@ -1,0 +1,192 @@
+package io.davit.generator.chart;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.davit.generator.Samples;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What the values of a generated chart do to its manifests. */
+@Tag("e2e")
+class HelmValuesTest {
+
+    private static final String DIGEST = "sha256:" + "a".repeat(64);
+    private static final String POD = "/spec/template/spec";
+
+    @TempDir
+    private Path folder;
+
+    private Helm helm;
+    private Path chart;
+
+    @BeforeEach
+    void writeChart() throws IOException {
+        helm = new Helm(folder);
+        chart = helm.write(ChartTest.chart(Samples.WEBPAGE));
+    }
+
+    @Test
+    void configuresThePod() throws Exception {
+        JsonNode pod = one("Deployment", """
+                global: {imageRegistry: mirror, imagePullSecrets: [a, {name: b}], priorityClassName: low}
+                imagePullSecrets: [{name: b}, {name: c}]
+                priorityClassName: high
+                image: {repository: web, digest: "%s"}
+                topologySpreadConstraints:
+                - {maxSkew: 1, topologyKey: zone, whenUnsatisfiable: DoNotSchedule}
+                - {maxSkew: 1, topologyKey: rack, whenUnsatisfiable: DoNotSchedule, labelSelector: {matchLabels: {a: b}}}
+                """.formatted(DIGEST)).at(POD);
+
+        assertThat(pod.get("imagePullSecrets").findValuesAsText("name")).containsExactly("a", "b", "c");
+        assertThat(pod.get("priorityClassName").asText()).isEqualTo("high");
+        assertThat(pod.at("/containers/0/image").asText()).isEqualTo("mirror/web@" + DIGEST);
+        assertThat(pod.get("topologySpreadConstraints").findValues("matchLabels"))
+                .map(JsonNode::toString)
+                .containsExactly(
+                        "{\"app.kubernetes.io/instance\":\"shop\",\"app.kubernetes.io/name\":\"webpage\"}",
+                        "{\"a\":\"b\"}");
+    }
+
+    @Test
+    void labelsEveryObjectAndChangesNoSelector() throws Exception {
+        List<JsonNode> objects = render("""
+                global: {commonLabels: {team: other, cost: "007"}}
+                commonLabels: {team: web, app.kubernetes.io/name: mine}
+                podLabels: {team: pods, app.kubernetes.io/instance: mine}
+                podDisruptionBudget: {enabled: true}
+                serviceMonitor: {enabled: true}
+                """);
+
+        assertThat(objects).hasSizeGreaterThan(8).allSatisfy(object -> {
+            assertThat(object.at("/metadata/labels/team").textValue()).isEqualTo("web");
+            assertThat(object.at("/metadata/labels/cost").textValue()).isEqualTo("007");
+        });
+        JsonNode deployment = Helm.ofKind("Deployment", objects).getFirst();
+        assertThat(deployment.at("/spec/template/metadata/labels/team").asText())
+                .isEqualTo("pods");
+        assertThat(deployment.at("/spec/selector"))
+                .isEqualTo(one("Deployment", "{}").at("/spec/selector"));
+        assertThat(deployment.at("/spec/template/metadata/labels").properties())
+                .containsAll(deployment.at("/spec/selector/matchLabels").properties());
+    }
+
+    @Test
+    void keepsZeroInAStrategyAndABudget() throws Exception {
+        List<JsonNode> objects = render("""
+                strategy: {rollingUpdate: {maxUnavailable: 0}}
+                podDisruptionBudget: {enabled: true, maxUnavailable: 0}
+                """);
+
+        assertThat(Helm.ofKind("Deployment", objects).getFirst().at("/spec/strategy/rollingUpdate"))
+                .hasToString("{\"maxSurge\":\"25%\",\"maxUnavailable\":0}");
+        assertThat(Helm.ofKind("PodDisruptionBudget", objects).getFirst().at("/spec/maxUnavailable"))
+                .hasToString("0");
+        assertThat(one("Deployment", "leaderElection: false").at("/spec/strategy"))
+                .hasToString("{\"type\":\"Recreate\"}");
+    }
+
+    @Test
+    void doesNotEvaluateExtraObjects() throws Exception {
+        assertThat(Helm.ofKind("ConfigMap", render("""
+                        extraObjects:
+                        - {apiVersion: v1, kind: ConfigMap, metadata: {name: a}, data: {rule: "{{ $labels.pod }}\\n---\\n"}}
+                        - |
+                          {apiVersion: v1, kind: ConfigMap, metadata: {name: b}, data: {rule: "{{ fail }}"}}
+                        """)))
+                .map(object -> object.at("/data/rule").asText())
+                .containsExactly("{{ $labels.pod }}\n---\n", "{{ fail }}");
+    }
+
+    @Test
+    void servesMetricsByDefault() throws Exception {
+        List<JsonNode> objects = render("{}");
+
+        assertThat(Helm.ofKind("Service", objects)).hasSize(1);
+        assertThat(Helm.ofKind("ServiceMonitor", objects)).isEmpty();
+        assertThat(Helm.ofKind("Deployment", objects).getFirst().toString())
+                .contains("\"prometheus.io/port\":\"8081\"", "\"health,prometheus\"");
+        assertThat(render("metrics: {enabled: false}").toString()).doesNotContain("prometheus", "-metrics");
+        assertThat(one("Deployment", "env: [{name: MANAGEMENT_ENDPOINTS_WEB_EXPOSURE_INCLUDE, value: '*'}]")
+                        .toString())
+                .containsOnlyOnce("EXPOSURE_INCLUDE");
+    }
+
+    @Test
+    void aggregatesWriteAccessOnlyWhereTheAuthorAllowsIt() throws Exception {
+        assertThat(aggregated("{}"))
+                .singleElement()
+                .asString()
+                .contains("aggregate-to-view", "webpages")
+                .doesNotContain("create");
+
+        Files.writeString(chart.resolve("files/rbac/aggregated.yaml"), "edit: [webpages.example.com]");
+
+        assertThat(aggregated("{}"))
+                .singleElement()
+                .asString()
+                .contains("aggregate-to-edit", "create")
+                .doesNotContain("status");
+        assertThat(aggregated("rbac: {aggregate: false}")).isEmpty();
+        assertThat(aggregated("crds: {install: false}")).isEmpty();
+    }
+
+    /** As helm upgrade --reuse-values leaves them out. */
+    @Test
+    void rendersTheSameWithoutTheValuesThatEarlierChartsLack() throws Exception {
+        assertThat(render("""
+                        {global: null, strategy: null, podDisruptionBudget: null, metrics: null, topologySpreadConstraints: null,
+                         priorityClassName: null, commonLabels: null, extraObjects: null, image: {digest: null}, rbac: {aggregate: null}}
+                        """)).isEqualTo(render("{}"));
+    }
+
+    @Test
+    void aNumericNamespaceStaysAString() throws Exception {
+        assertThat(helm.template(chart, "watchNamespaces: ['456']", "--namespace", "123"))
+                .flatMap(object -> object.findValues("namespace"))
+                .map(JsonNode::textValue)
+                .containsOnly("123", "456");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            image.digest=abc | digest
+            commonLabels.team=1 | commonLabels
+            extraObjects[0].kind=ConfigMap | apiVersion
+            leaderElection=false,strategy.type=RollingUpdate | a rolling update needs leaderElection
+            podDisruptionBudget.enabled=true,podDisruptionBudget.minAvailable=1,podDisruptionBudget.maxUnavailable=1 | not both
+            """)
+    void rejectsInvalidValues(String values, String message) throws Exception {
+        assertThat(helm.fail("template", chart.toString(), "--set", values)).contains(message);
+    }
+
+    @Test
+    void acceptsAVendorsVersionAndNamesTheMinimum() throws Exception {
+        assertThat(helm.template(chart, "{}", "--kube-version", "v1.25.0-eks-123"))
+                .isNotEmpty();
+        assertThat(helm.fail("template", chart.toString(), "--kube-version", "v1.24.9"))
+                .contains("requires kubeVersion: >=1.25.0-0");
+    }
+
+    private List<JsonNode> aggregated(String values) throws Exception {
+        return Helm.ofKind("ClusterRole", render(values)).stream()
+                .filter(role -> role.at("/metadata/labels").toString().contains("aggregate-to-"))
+                .toList();
+    }
+
+    private JsonNode one(String kind, String values) throws Exception {
+        return Helm.ofKind(kind, render(values)).getFirst();
+    }
+
+    private List<JsonNode> render(String values) throws Exception {
+        return helm.template(chart, values);
+    }
+}

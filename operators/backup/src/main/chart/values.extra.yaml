@@ -1,0 +1,14 @@
+# A BackupLocation in the release's namespace, created if spec is not empty. Helm never deletes it.
+backupLocation:
+  name: default
+  # Such as {s3: {bucket: backups, secretRef: {name: s3-login}}}; see kubectl explain backuplocation.spec.
+  spec: {}
+
+# The spec of each Backup by its name, in the release's namespace. locationRef defaults to backupLocation.
+# Helm never deletes one: set suspend to true, or remove it here and delete it with kubectl.
+# schedules:
+#   nightly:
+#     schedule: "0 3 * * *"
+#     sources: [{cluster: true}]
+#     retention: 7
+schedules: {}

@@ -1,0 +1,13 @@
+# A BackupLocation in the release's namespace, created if spec is not empty. Helm never deletes it.
+backupLocation:
+  name: etcd
+  # Such as {s3: {bucket: backups, secretRef: {name: s3-login}}}; see kubectl explain backuplocation.spec.
+  spec: {}
+
+# The spec of each EtcdSnapshotSchedule by its name, in the release's namespace. locationRef defaults to backupLocation.
+# Helm never deletes one: set suspend to true, or remove it here and delete it with kubectl.
+# schedules:
+#   main:
+#     schedule: "0 * * * *"
+#     etcd: {endpoints: ["https://10.0.0.1:2379"], secretRef: {name: etcd-client}}
+schedules: {}
