@@ -6,7 +6,7 @@ import picocli.CommandLine.Command;
 /** {@code davit test}, for the help: the launcher script runs it, since it needs the sources and not this build of them. */
 @Command(
         name = "test",
-        description = "Builds everything and runs all checks, as ./mvnw verify does.",
+        description = "Runs the linters and the default tier of tests, as ./mvnw verify does.",
         mixinStandardHelpOptions = true)
 final class TestCommand implements Callable<Integer> {
 
