@@ -202,7 +202,7 @@ final class Pass<P extends HasMetadata> {
         if (last.isPresent() && last.get().given().equals(given)) {
             return last.get().value();
         }
-        throw new Arguments.NotYet(new Problem(step.name(), Severity.WAITING, "Progressing", "is at work"));
+        throw new Arguments.NotYet(new Problem(step.name(), Severity.WAITING, "Progressing", "in progress"));
     }
 
     private void report(Object returned) {

@@ -85,7 +85,10 @@ final class Problems {
                         method,
                         Severity.FAILED,
                         reason == null || reason.isEmpty() ? "ApiError" : reason,
-                        message(refused));
+                        // fabric8's own message dumps the whole Status.
+                        refused.getStatus() == null || refused.getStatus().getMessage() == null
+                                ? message(refused)
+                                : refused.getStatus().getMessage());
             }
             default -> {
                 retry = true;
