@@ -14,8 +14,8 @@ import java.util.concurrent.ThreadLocalRandom;
 /** Begins a run: finds out what is known already, in the order that {@link Collection} relies on. */
 final class Beginning {
 
-    /** Some 250 MB of memory. */
-    private static final int MOST_KNOWN = 4_000_000;
+    /** Each takes about 64 bytes. Chunks beyond the limit are stored again. */
+    private static final int MOST_KNOWN = HeapShare.items(6, 64, 4_000_000);
 
     private final Place place;
     private final Secrets secrets;

@@ -22,9 +22,9 @@ final class Blocks {
     /** Larger ones are read once: they are parts of large contents. */
     private static final int LARGEST_KEPT = 1 << 20;
 
-    private static final long MOST_KEPT = 32L << 20;
+    private static final long MOST_KEPT = HeapShare.items(24, 1, 32 << 20);
 
-    private static final int MOST_AHEAD = 4;
+    private static final int MOST_AHEAD = HeapShare.items(8, 3 * Cutter.LARGEST, 4);
 
     private final Place place;
     private final Secrets secrets;

@@ -136,13 +136,15 @@ final class Catalog {
         List<String> before = verifications(slot);
         String file = slot.verifications()
                 + Long.toHexString(ThreadLocalRandom.current().nextLong());
-        documents.create(
-                file,
-                Json.object()
-                        .put("time", verification.time().toString())
-                        .put("passed", verification.passed())
-                        .put("compared", verification.compared())
-                        .put("message", verification.message()));
+        ObjectNode json = Json.object()
+                .put("time", verification.time().toString())
+                .put("passed", verification.passed())
+                .put("compared", verification.compared())
+                .put("message", verification.message())
+                .put("unrestorable", verification.unrestorable());
+        ObjectNode causes = json.putObject("unrestorableObjects");
+        verification.unrestorableObjects().forEach(each -> causes.put(each.object(), each.cause()));
+        documents.create(file, json);
         before.forEach(place::delete);
     }
 
@@ -152,7 +154,12 @@ final class Catalog {
                 Instant.parse(json.path("time").asString()),
                 json.path("passed").asBoolean(),
                 json.path("compared").asLong(),
-                json.path("message").asString());
+                json.path("message").asString(),
+                json.path("unrestorable").asLong(0),
+                json.path("unrestorableObjects").properties().stream()
+                        .map(each -> new Verification.Unrestorable(
+                                each.getKey(), each.getValue().asString()))
+                        .toList());
     }
 
     private static <T> T remembered(Map<String, T> memory, String file, Function<String, T> read) {

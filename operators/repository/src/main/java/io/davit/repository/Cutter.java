@@ -38,16 +38,17 @@ final class Cutter {
 
     /** Gives the content in chunks: at least one, which may be empty. */
     void cut(InputStream content, Chunks chunks) throws IOException {
-        byte[] buffer = new byte[2 * LARGEST];
+        // No larger than the content: most are single objects.
+        byte[] buffer = content.readNBytes(2 * LARGEST);
         int from = 0;
-        int to = content.readNBytes(buffer, 0, buffer.length);
+        int to = buffer.length;
         boolean first = true;
         do {
             int end = end(buffer, from, to);
             chunks.next(Arrays.copyOfRange(buffer, from, end), first && end == to);
             first = false;
             from = end;
-            if (to - from < LARGEST && to == buffer.length) {
+            if (to - from < LARGEST && to == 2 * LARGEST) {
                 System.arraycopy(buffer, from, buffer, 0, to - from);
                 to -= from;
                 from = 0;

@@ -44,6 +44,8 @@ public final class DirectoryPlace implements Place {
     /** Folders that are not the repository's. */
     private static final Set<String> OTHERS = Set.of(UNFINISHED, "lost+found");
 
+    private static final int SLICE = 256 << 10;
+
     private static final Duration LONGEST_WRITE = Duration.ofDays(1);
 
     private final Path root;
@@ -173,9 +175,9 @@ public final class DirectoryPlace implements Place {
     private static void write(Path file, byte[] content) throws IOException {
         try (FileChannel channel = FileChannel.open(
                 file, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE), permissions("rw-------"))) {
-            ByteBuffer bytes = ByteBuffer.wrap(content);
-            while (bytes.hasRemaining()) {
-                channel.write(bytes);
+            // In slices: the JDK copies each write into a direct buffer of its size.
+            for (int at = 0; at < content.length; ) {
+                at += channel.write(ByteBuffer.wrap(content, at, Math.min(SLICE, content.length - at)));
             }
             channel.force(true);
         }

@@ -162,7 +162,8 @@ public final class Key {
         private static final int PASSES = 3;
         private static final int LANES = 4;
 
-        private static byte[] of(String password, byte[] salt) {
+        /** Synchronized, because a small heap has capacity for only one at a time. */
+        private static synchronized byte[] of(String password, byte[] salt) {
             Argon2BytesGenerator generator = new Argon2BytesGenerator();
             generator.init(new Argon2Parameters.Builder(Argon2Parameters.ARGON2_id)
                     .withMemoryAsKB(KIBIBYTES)

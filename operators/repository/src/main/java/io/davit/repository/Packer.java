@@ -4,6 +4,7 @@ import com.github.luben.zstd.Zstd;
 import io.davit.repository.Manifest.Pack;
 import io.davit.repository.RepositoryException.Reason;
 import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -35,7 +36,8 @@ final class Packer implements AutoCloseable {
     private final ByteArrayOutputStream block = new ByteArrayOutputStream();
     private final List<Waiting> waiting = new ArrayList<>();
 
-    private final ByteArrayOutputStream pack = new ByteArrayOutputStream();
+    private final List<byte[]> pack = new ArrayList<>();
+    private int packSize;
     private PackId id;
     private SecretKey key;
     private long plain;
@@ -88,7 +90,7 @@ final class Packer implements AutoCloseable {
 
     /** By how much the repository has grown. */
     synchronized long stored() {
-        return stored + pack.size();
+        return stored + packSize;
     }
 
     /** Brings everything to its place. */
@@ -122,10 +124,11 @@ final class Packer implements AutoCloseable {
     }
 
     private void write(byte[] content, List<Waiting> chunks) {
-        int offset = pack.size();
+        int offset = packSize;
         int compression = content.length > BLOCK ? FAST : THOROUGH;
         byte[] sealed = Frames.seal(key, offset, Zstd.compress(content, compression));
-        pack.writeBytes(sealed);
+        pack.add(sealed);
+        packSize += sealed.length;
         plain += content.length;
         for (Waiting chunk : chunks) {
             Location location = new Location(id, offset, sealed.length, chunk.position(), chunk.size());
@@ -133,20 +136,22 @@ final class Packer implements AutoCloseable {
             known.add(chunk.hash(), location);
         }
         used.merge(id, (long) content.length, Long::sum);
-        if (pack.size() >= PACK) {
+        if (packSize >= PACK) {
             endPack();
         }
     }
 
     private void endPack() {
-        if (pack.size() == 0) {
+        if (packSize == 0) {
             return;
         }
-        byte[] content = pack.toByteArray();
+        byte[] content = new byte[packSize];
+        pack.forEach(ByteBuffer.wrap(content)::put);
         String file = id.file();
         facts.put(id, new Pack(content.length, plain, plain));
         stored += content.length;
-        pack.reset();
+        pack.clear();
+        packSize = 0;
         plain = 0;
         id = new PackId(writer, id.number() + 1);
         key = secrets.keyOf(id.file());

@@ -3,6 +3,7 @@ package io.davit.repository;
 import io.davit.pki.Authorities;
 import io.davit.pki.Pem;
 import io.davit.repository.RepositoryException.Reason;
+import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
@@ -168,7 +169,9 @@ public final class S3Place implements Place {
                             put.ifNoneMatch("*");
                         }
                     },
-                    RequestBody.fromBytes(content));
+                    // RequestBody.fromBytes would copy the content.
+                    RequestBody.fromContentProvider(
+                            () -> new ByteArrayInputStream(content), content.length, "application/octet-stream"));
             return true;
         } catch (S3Exception e) {
             if (e.statusCode() == NOT_IMPLEMENTED && conditions != Conditions.IGNORED) {

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /** Writes some files while the next one is made. The first failure ends them all. */
 final class Uploads implements AutoCloseable {
 
-    private static final int MOST = 4;
+    private static final int MOST = Math.max(2, HeapShare.items(8, 12 << 20, 4));
 
     private final int atOnce;
     private final Semaphore free;
