@@ -55,6 +55,9 @@ public final class Permission {
 
     /** Makes sure that commands can run in pods of a namespace. */
     public void requireCommands(String namespace) {
+        if (isMissing(namespace)) {
+            throw new BackupException("NamespaceNotFound", "namespace " + namespace + " does not exist");
+        }
         if (!has(new ResourceAttributesBuilder()
                 .withNamespace(namespace)
                 .withVerb("create")
@@ -80,15 +83,29 @@ public final class Permission {
         String who = account.length == 2 ? "--serviceaccount=" + account[0] + ":" + account[1] : "--user=" + user;
         return new BackupException(
                 "NotAllowed",
-                "%s may not %s. To allow it: kubectl create %s davit-%s --clusterrole=%s %s%s"
+                "%s may not %s. To allow it: %skubectl create %s davit-%s --clusterrole=%s %s%s"
                         .formatted(
                                 user,
                                 what,
+                                namespace != null && isMissing(namespace)
+                                        ? "kubectl create namespace " + namespace + " && "
+                                        : "",
                                 namespace == null ? "clusterrolebinding" : "rolebinding",
                                 role,
                                 role,
                                 who,
                                 namespace == null ? "" : " -n " + namespace));
+    }
+
+    /** False if the operator may not find out. */
+    private boolean isMissing(String namespace) {
+        return has(new ResourceAttributesBuilder()
+                        .withVerb("get")
+                        .withGroup("")
+                        .withResource("namespaces")
+                        .withName(namespace)
+                        .build())
+                && client.namespaces().withName(namespace).get() == null;
     }
 
     private String user() {

@@ -31,9 +31,10 @@ public final class Tries {
             Instant made = Instant.parse(resource.getMetadata().getCreationTimestamp());
             Instant since = made.isAfter(began) ? made : began;
             if (!trouble.passes() || now.isAfter(since.plus(PATIENCE))) {
+                trouble.logFailure(resource);
                 return given.apply(trouble);
             }
-            throw new Waiting(trouble.reason(), trouble.message()).retryAfter(pause(Duration.between(since, now)));
+            throw trouble.retry(resource).retryAfter(pause(Duration.between(since, now)));
         }
     }
 

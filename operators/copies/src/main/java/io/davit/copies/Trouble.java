@@ -2,9 +2,14 @@ package io.davit.copies;
 
 import io.davit.operator.Stalled;
 import io.davit.operator.Waiting;
+import io.davit.operator.runtime.api.Kind;
+import io.davit.operator.runtime.api.ObservedMeta;
 import io.davit.repository.RepositoryException;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Why a run or a restore did not get through.
@@ -13,6 +18,8 @@ import java.util.Set;
  * @param passes whether another try may help
  */
 public record Trouble(String reason, String message, boolean passes) {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Trouble.class);
 
     private static final Set<String> PASSING = Set.of(
             "CommandFailed",
@@ -27,7 +34,7 @@ public record Trouble(String reason, String message, boolean passes) {
     private static final Set<Integer> PASSING_CODES = Set.of(409, 410);
 
     public static Trouble of(Exception thrown) {
-        String message = thrown.getMessage() == null ? thrown.toString() : thrown.getMessage();
+        String message = describe(thrown);
         return switch (thrown) {
             case RepositoryException repository ->
                 new Trouble(repository.reason().name(), message, passes(repository.reason()));
@@ -43,6 +50,42 @@ public record Trouble(String reason, String message, boolean passes) {
                                 || PASSING_CODES.contains(refused.getCode()));
             default -> new Trouble("Failed", thrown.getClass().getSimpleName() + ": " + message, true);
         };
+    }
+
+    /** The message of an exception for people: of a rejected request only what the API server said, without the client's dump of the whole Status. */
+    public static String describe(Exception thrown) {
+        String message = thrown.getMessage() == null ? thrown.toString() : thrown.getMessage();
+        if (!(thrown instanceof KubernetesClientException)) {
+            return message;
+        }
+        Throwable root = thrown;
+        for (Throwable each = thrown; each != null; each = each.getCause()) {
+            if (each instanceof KubernetesClientException rejected
+                    && rejected.getStatus() != null
+                    && rejected.getStatus().getMessage() != null) {
+                return rejected.getStatus().getMessage();
+            }
+            root = each;
+        }
+        return root.getMessage() == null || message.contains(root.getMessage())
+                ? message
+                : message + " " + root.getMessage();
+    }
+
+    /** Returns the exception that has the resource retried, and logs a warning unless its conditions already say the same. */
+    public Waiting retry(HasMetadata resource) {
+        boolean known = resource.getMetadata() instanceof ObservedMeta observed
+                && observed.conditions().stream()
+                        .anyMatch(each -> String.valueOf(each.getMessage()).contains(message));
+        if (!known) {
+            LOG.warn("{} will be retried ({}): {}", Kind.describe(resource), reason, message);
+        }
+        return new Waiting(reason, message);
+    }
+
+    /** Logs that the resource has failed for good. */
+    public void logFailure(HasMetadata resource) {
+        LOG.warn("{} failed ({}): {}", Kind.describe(resource), reason, message);
     }
 
     private static boolean passes(RepositoryException.Reason reason) {

@@ -6,13 +6,16 @@ import io.davit.operator.runtime.match.SelectorText;
 import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientTimeoutException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -23,10 +26,21 @@ public final class Pods {
     /** Marks pods that live no longer than a command. */
     static final String OWN = "davit.io/backup-pod";
 
+    /** Identifies the run or restore that such a pod belongs to. */
+    private static final String OWNER = "davit.io/backup-pod-owner";
+
     private final KubernetesClient client;
     private final Permission permission;
+    private final String owner;
 
     public Pods(KubernetesClient client) {
+        this(client, UUID.randomUUID().toString());
+    }
+
+    /** @param owner identifies the work that pods are started for, across restarts of the operator */
+    public Pods(KubernetesClient client, String owner) {
+        this.owner =
+                UUID.nameUUIDFromBytes(owner.getBytes(StandardCharsets.UTF_8)).toString();
         this.client = client;
         this.permission = new Permission(client);
     }
@@ -109,7 +123,12 @@ public final class Pods {
                 .withLabel(OWN)
                 .withField("status.phase", "Failed")
                 .delete();
-        Pod made = client.resource(wanted).create();
+        Pod made = client.resource(new PodBuilder(wanted)
+                        .editMetadata()
+                        .addToLabels(OWNER, owner)
+                        .endMetadata()
+                        .build())
+                .create();
         OwnPod own = new OwnPod(client, made);
         try {
             Pod started = started(made, patience);
@@ -127,6 +146,16 @@ public final class Pods {
             own.close();
             throw e;
         }
+    }
+
+    /** Deletes the pods that a killed operator started for the same owner: they would keep their volumes attached. */
+    public void deleteLeftovers() {
+        client.pods()
+                .inAnyNamespace()
+                .withLabel(OWNER, owner)
+                .list()
+                .getItems()
+                .forEach(pod -> new OwnPod(client, pod).close());
     }
 
     /** The pod as it is when commands can run in it, when they never will, or when there was no more patience. */
