@@ -10,6 +10,7 @@ import io.fabric8.kubernetes.model.annotation.Group;
 import io.fabric8.kubernetes.model.annotation.Version;
 import jakarta.validation.constraints.NotNull;
 import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,7 +64,74 @@ public class BackupRun extends CustomResource<BackupRun.Spec, BackupRun.Status> 
             Verification verification,
 
             @JsonPropertyDescription("Why there is no copy, if it was given up.") @Nullable
-            Failure failure) {}
+            Failure failure,
+
+            @JsonPropertyDescription(
+                    "How many objects could not be recreated during verification. The others can be restored.")
+            @Nullable
+            Long unrestorable,
+
+            @JsonPropertyDescription("The first hundred of them.") @Nullable
+            List<UnrestorableObject> unrestorableObjects,
+
+            @JsonPropertyDescription(
+                    "How often the operator stopped while it worked on the run. The third time fails the run.")
+            @Nullable
+            Integer restarts) {
+
+        /** One without unrestorable objects and restarts. */
+        public Status(
+                @Nullable String progress,
+                @Nullable Instant startTime,
+                @Nullable Instant completionTime,
+                @Nullable Long objects,
+                @Nullable Long bytes,
+                @Nullable Long storedBytes,
+                @Nullable String revision,
+                @Nullable Long skew,
+                @Nullable Verification verification,
+                @Nullable Failure failure) {
+            this(
+                    progress,
+                    startTime,
+                    completionTime,
+                    objects,
+                    bytes,
+                    storedBytes,
+                    revision,
+                    skew,
+                    verification,
+                    failure,
+                    null,
+                    null,
+                    null);
+        }
+
+        /** The same with this number of restarts. */
+        public Status withRestarts(int count) {
+            return new Status(
+                    progress,
+                    startTime,
+                    completionTime,
+                    objects,
+                    bytes,
+                    storedBytes,
+                    revision,
+                    skew,
+                    verification,
+                    failure,
+                    unrestorable,
+                    unrestorableObjects,
+                    count == 0 ? null : count);
+        }
+    }
+
+    public record UnrestorableObject(
+            @JsonPropertyDescription("Such as deployments.apps/shop/web.")
+            String object,
+
+            @JsonPropertyDescription("Why it was rejected, or the fields that differ.")
+            String cause) {}
 
     public record Verification(
             @JsonPropertyDescription("When it ended.") Instant time,

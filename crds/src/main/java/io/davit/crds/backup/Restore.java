@@ -112,7 +112,43 @@ public class Restore extends CustomResource<Restore.Spec, Restore.Status> implem
             Instant completionTime,
 
             @JsonPropertyDescription("Why it was given up, if it was.") @Nullable
-            Failure failure) {
+            Failure failure,
+
+            @JsonPropertyDescription(
+                    "How often the operator stopped while it worked on the Restore. The third time fails it.")
+            @Nullable
+            Integer restarts) {
+
+        /** One without restarts. */
+        public Status(
+                @Nullable String progress,
+                @Nullable String run,
+                @Nullable Long total,
+                @Nullable Long created,
+                @Nullable Long updated,
+                @Nullable Long skipped,
+                @Nullable Long failed,
+                @Nullable List<Change> changes,
+                @Nullable Instant completionTime,
+                @Nullable Failure failure) {
+            this(progress, run, total, created, updated, skipped, failed, changes, completionTime, failure, null);
+        }
+
+        /** The same with this number of restarts. */
+        public Status withRestarts(int count) {
+            return new Status(
+                    progress,
+                    run,
+                    total,
+                    created,
+                    updated,
+                    skipped,
+                    failed,
+                    changes,
+                    completionTime,
+                    failure,
+                    count == 0 ? null : count);
+        }
 
         /** While it goes on. */
         public Status(
@@ -129,7 +165,7 @@ public class Restore extends CustomResource<Restore.Spec, Restore.Status> implem
 
         /** The same after the end. */
         public Status completed(Instant time) {
-            return new Status(progress, run, total, created, updated, skipped, failed, changes, time, null);
+            return new Status(progress, run, total, created, updated, skipped, failed, changes, time, null, restarts);
         }
     }
 

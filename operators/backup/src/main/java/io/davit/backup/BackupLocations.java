@@ -9,7 +9,6 @@ import io.davit.operator.Operator;
 import io.davit.operator.Progress;
 import io.davit.operator.RbacRule;
 import io.davit.operator.Reported;
-import io.davit.operator.Waiting;
 import java.util.Optional;
 
 /** Says whether copies can be written to a BackupLocation. */
@@ -35,8 +34,7 @@ public final class BackupLocations {
             return locations.check(location);
         } catch (RuntimeException e) {
             // Somebody may correct a Secret or a bucket, which nobody tells.
-            Trouble trouble = Trouble.of(e);
-            throw new Waiting(trouble.reason(), trouble.message());
+            throw Trouble.of(e).retry(location);
         }
     }
 

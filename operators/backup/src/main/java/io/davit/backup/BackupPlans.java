@@ -2,6 +2,7 @@ package io.davit.backup;
 
 import static io.davit.operator.Resources.name;
 
+import io.davit.copies.Trouble;
 import io.davit.copies.schedule.Due;
 import io.davit.copies.schedule.TimeSuffix;
 import io.davit.crds.backup.Backup;
@@ -66,7 +67,11 @@ public final class BackupPlans {
     /** After each run, too; here for rules that change, and for days on which nothing runs. */
     @External(keep = true, every = "1h")
     void retention(Backup backup, Progress<Void> progress) {
-        housekeeping.tidy(backup);
+        try {
+            housekeeping.tidy(backup);
+        } catch (RuntimeException e) {
+            throw Trouble.of(e).retry(backup);
+        }
     }
 
     @Reported

@@ -1,5 +1,6 @@
 package io.davit.backup;
 
+import io.davit.copies.Restarts;
 import io.davit.crds.backup.BackupRun;
 import io.davit.operator.External;
 import io.davit.operator.Operator;
@@ -30,14 +31,24 @@ public final class BackupRuns {
         return status;
     }
 
-    /** Whether the run is {@code Ready}: only a copy that is known to be good is. */
+    /** Keeps a run that failed from being {@code Ready}. The message of the condition starts with the name of this method. */
     @External(keep = true, every = "1d")
-    void success(BackupRun run, BackupRun.Status copy) {
+    void failed(BackupRun run, BackupRun.Status copy) {
         if (copy.failure() != null) {
             throw new Stalled(copy.failure().reason(), copy.failure().message());
         }
         if (copy.verification() != null && !copy.verification().passed()) {
             throw new Stalled("Different", copy.verification().message());
+        }
+    }
+
+    /** Adds to the conditions that the operator has restarted during the work. */
+    @External(keep = true, every = "1d")
+    void restarted(BackupRun run, Optional<BackupRun.Status> copy) {
+        Optional<Integer> restarts = copy.filter(status -> status.completionTime() == null && status.failure() == null)
+                .map(BackupRun.Status::restarts);
+        if (restarts.isPresent()) {
+            throw Restarts.notice(restarts.get());
         }
     }
 

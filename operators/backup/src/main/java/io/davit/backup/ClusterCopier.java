@@ -4,6 +4,8 @@ import io.davit.backup.capture.Capture;
 import io.davit.backup.capture.Captured;
 import io.davit.backup.restore.Restoration;
 import io.davit.backup.verification.Verifier;
+import io.davit.copies.Trouble;
+import io.davit.copies.command.Pods;
 import io.davit.crds.backup.Backup;
 import io.davit.crds.backup.Restore;
 import io.davit.operator.RbacRule;
@@ -12,8 +14,11 @@ import io.davit.repository.RunReader;
 import io.davit.repository.RunWriter;
 import io.davit.repository.Verification;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Clock;
 import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Copies from and into a cluster. What commands in pods take, and restores, is given to the operator where it is needed. */
 @RbacRule(
@@ -28,6 +33,8 @@ import java.util.function.Consumer;
         allNamespaces = true)
 record ClusterCopier(KubernetesClient client, ApiClient api, Clock clock) implements Copier {
 
+    private static final Logger LOG = LoggerFactory.getLogger(ClusterCopier.class);
+
     @Override
     public Captured capture(Backup backup, RunWriter run, Consumer<String> progress) {
         return new Capture(client, api).copy(backup, run, progress);
@@ -41,5 +48,14 @@ record ClusterCopier(KubernetesClient client, ApiClient api, Clock clock) implem
     @Override
     public Restore.Status restore(Restore restore, RunReader run, Consumer<Restore.Status> progress) {
         return new Restoration(client, api).restore(restore, run, progress);
+    }
+
+    @Override
+    public void deleteLeftoverPods(String owner) {
+        try {
+            new Pods(client, owner).deleteLeftovers();
+        } catch (KubernetesClientException e) {
+            LOG.warn("Leftover pods of {} were not deleted: {}", owner, Trouble.describe(e));
+        }
     }
 }

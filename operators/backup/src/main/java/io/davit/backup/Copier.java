@@ -18,4 +18,11 @@ interface Copier {
     Verification verify(RunReader run);
 
     Restore.Status restore(Restore restore, RunReader run, Consumer<Restore.Status> progress);
+
+    /**
+     * Deletes the pods of an attempt that the operator did not finish.
+     *
+     * @param owner the id of a run, or the uid of a Restore
+     */
+    void deleteLeftoverPods(String owner);
 }

@@ -4,7 +4,9 @@ import io.davit.backup.capture.Capture;
 import io.davit.backup.capture.Captured;
 import io.davit.backup.capture.UnsettledSnapshots;
 import io.davit.backup.git.GitLocations;
+import io.davit.copies.Restarts;
 import io.davit.copies.Tries;
+import io.davit.copies.Trouble;
 import io.davit.copies.location.Locations;
 import io.davit.crds.backup.Backup;
 import io.davit.crds.backup.Backup.ConcurrencyPolicy;
@@ -24,9 +26,11 @@ import io.davit.repository.Verification;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,6 +44,7 @@ import org.slf4j.LoggerFactory;
 final class Copying {
 
     private static final Logger LOG = LoggerFactory.getLogger(Copying.class);
+    private static final String QUEUED = "waits for other runs";
     private static final Kind<Backup> BACKUPS = Kind.of(Backup.class);
     private static final Kind<BackupRun> RUNS = Kind.of(BackupRun.class);
 
@@ -53,6 +58,9 @@ final class Copying {
 
     /** Each copy that is restored for a test has an API server in memory. */
     private final Semaphore turns;
+
+    private final int most;
+    private final Restarts restarts = new Restarts();
 
     /** @param most how many runs go on at once */
     Copying(
@@ -70,6 +78,7 @@ final class Copying {
         this.housekeeping = housekeeping;
         this.clock = clock;
         this.began = clock.instant();
+        this.most = most;
         this.turns = new Semaphore(most, true);
     }
 
@@ -78,21 +87,44 @@ final class Copying {
      *
      * @throws Waiting if another try may help
      */
-    BackupRun.Status copy(BackupRun run, Consumer<BackupRun.Status> progress) {
-        BackupRun.Status before = run.getStatus();
+    BackupRun.Status copy(BackupRun run, Consumer<BackupRun.Status> listener) {
+        BackupRun.Status before = Objects.requireNonNullElse(run.getStatus(), RunStatus.of(QUEUED));
         if (RunStatus.hasEnded(run)) {
-            return before.failure() == null ? retold(run) : before;
+            return before.failure() == null
+                    ? retold(run).withRestarts(Objects.requireNonNullElse(before.restarts(), 0))
+                    : before;
         }
-        return Tries.of(
+        int count = restarts.count(run, before.restarts(), QUEUED.equals(before.progress()) ? null : before.progress());
+        Consumer<BackupRun.Status> progress = status -> listener.accept(status.withRestarts(count));
+        BackupRun.Status result = Tries.of(
                 run,
                 began,
                 clock.instant(),
                 () -> {
+                    if (count > 0) {
+                        progress.accept(before);
+                        copier.deleteLeftoverPods(id(run).toString());
+                    }
+                    if (count >= Restarts.LIMIT) {
+                        return giveUp(run, count);
+                    }
                     Backup backup = backup(run);
                     endOthers(run, backup);
-                    return inTurn(run, backup, progress);
+                    // Alone after a restart: if this run crashes the operator, no other run fails with it.
+                    return inTurn(run, backup, count > 0 ? most : 1, progress);
                 },
                 trouble -> RunStatus.failed(before, new Failure(clock.instant(), trouble.reason(), trouble.message())));
+        restarts.forget(run);
+        return result.withRestarts(count);
+    }
+
+    /** The last attempt may have completed without saying so. The repository is asked only once, in case that is what crashes the operator. */
+    private BackupRun.Status giveUp(BackupRun run, int count) {
+        BackupRun.Status status = count == Restarts.LIMIT ? retold(run) : run.getStatus();
+        if (status.completionTime() == null) {
+            throw Restarts.exceeded(count, status.progress());
+        }
+        return status;
     }
 
     /** What the repository tells of a complete run today: somebody may have tested it again. */
@@ -102,7 +134,7 @@ final class Copying {
             if (!git.has(backup)) {
                 try (Repository repository = locations.open(backup)) {
                     return repository
-                            .run(id(run, backup))
+                            .run(id(run))
                             .filter(copy -> RunFacts.isOf(copy, run)
                                     && copy.verification().isPresent())
                             .map(RunStatus::of)
@@ -115,9 +147,10 @@ final class Copying {
         return run.getStatus();
     }
 
-    private static RunId id(BackupRun run, Backup backup) {
+    private static RunId id(BackupRun run) {
         return new RunId(
-                run.getMetadata().getNamespace() + "/" + backup.getMetadata().getName(),
+                run.getMetadata().getNamespace() + "/"
+                        + run.getSpec().backupRef().getName(),
                 run.getMetadata().getName());
     }
 
@@ -148,21 +181,21 @@ final class Copying {
         }
     }
 
-    private BackupRun.Status inTurn(BackupRun run, Backup backup, Consumer<BackupRun.Status> progress)
+    private BackupRun.Status inTurn(BackupRun run, Backup backup, int permits, Consumer<BackupRun.Status> progress)
             throws Exception {
-        if (!turns.tryAcquire()) {
-            progress.accept(RunStatus.of("waits for other runs"));
-            turns.acquire();
+        if (!turns.tryAcquire(permits, 0, TimeUnit.SECONDS)) {
+            progress.accept(RunStatus.of(QUEUED));
+            turns.acquire(permits);
         }
         try {
             return copyNow(run, backup, progress);
         } finally {
-            turns.release();
+            turns.release(permits);
         }
     }
 
     private BackupRun.Status copyNow(BackupRun run, Backup backup, Consumer<BackupRun.Status> progress) {
-        RunId id = id(run, backup);
+        RunId id = id(run);
         Optional<RunWriter> files = git.begin(backup, id);
         if (files.isPresent()) {
             return RunStatus.of(write(run, backup, files.get(), progress));
@@ -246,7 +279,13 @@ final class Copying {
 
     private Verification test(Repository repository, Run copy) {
         try (RunReader reader = repository.read(copy.id())) {
-            return copier.verify(reader);
+            Verification result = copier.verify(reader);
+            if (!result.passed()) {
+                LOG.warn("BackupRun {} failed verification: {}", copy.id(), result.message());
+            } else if (result.unrestorable() > 0) {
+                LOG.warn("BackupRun {} is only partly restorable: {}", copy.id(), result.message());
+            }
+            return result;
         }
     }
 
@@ -274,7 +313,7 @@ final class Copying {
             LOG.warn(
                     "Old copies of {} were not deleted: {}",
                     backup.getMetadata().getName(),
-                    e.getMessage());
+                    Trouble.describe(e));
         }
     }
 }

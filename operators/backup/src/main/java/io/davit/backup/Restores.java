@@ -1,5 +1,6 @@
 package io.davit.backup;
 
+import io.davit.copies.Restarts;
 import io.davit.crds.backup.Restore;
 import io.davit.operator.External;
 import io.davit.operator.Operator;
@@ -23,17 +24,25 @@ public final class Restores {
         return restoring.restore(restore, progress::report);
     }
 
-    /** Whether the Restore is {@code Ready}: everything is back. */
+    /** Keeps a Restore with failures from being {@code Ready}. The message of the condition starts with the name of this method. */
     @External(keep = true, every = "1d")
-    void success(Restore resource, Restore.Status restore) {
+    void failed(Restore resource, Restore.Status restore) {
         if (restore.failure() != null) {
             throw new Stalled(restore.failure().reason(), restore.failure().message());
         }
         if (restore.failed() != null && restore.failed() > 0) {
-            throw new Stalled(
-                    "Incomplete",
-                    "%d of %d objects could not be restored; status.changes names them"
-                            .formatted(restore.failed(), restore.total()));
+            throw new Stalled("Incomplete", Restoring.failures(restore));
+        }
+    }
+
+    /** Adds to the conditions that the operator has restarted during the work. */
+    @External(keep = true, every = "1d")
+    void restarted(Restore resource, Optional<Restore.Status> restore) {
+        Optional<Integer> restarts = restore.filter(
+                        status -> status.completionTime() == null && status.failure() == null)
+                .map(Restore.Status::restarts);
+        if (restarts.isPresent()) {
+            throw Restarts.notice(restarts.get());
         }
     }
 

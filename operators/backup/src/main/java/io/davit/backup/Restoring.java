@@ -1,6 +1,8 @@
 package io.davit.backup;
 
+import io.davit.copies.Restarts;
 import io.davit.copies.Tries;
+import io.davit.copies.Trouble;
 import io.davit.copies.location.Locations;
 import io.davit.crds.backup.Failure;
 import io.davit.crds.backup.Restore;
@@ -28,6 +30,7 @@ final class Restoring {
     private final Copier copier;
     private final InstantSource clock;
     private final Instant began;
+    private final Restarts restarts = new Restarts();
 
     Restoring(Locations locations, Copier copier, InstantSource clock) {
         this.locations = locations;
@@ -46,12 +49,41 @@ final class Restoring {
         if (hasEnded(restore)) {
             return before;
         }
-        return Tries.of(
+        String step = before == null ? null : before.progress();
+        int count = restarts.count(restore, before == null ? null : before.restarts(), step);
+        Restore.Status result = Tries.of(
                 restore,
                 began,
                 clock.instant(),
-                () -> restoreNow(restore, progress).completed(clock.instant()),
+                () -> {
+                    if (before != null && count > 0) {
+                        progress.accept(before.withRestarts(count));
+                        copier.deleteLeftoverPods(restore.getMetadata().getUid());
+                    }
+                    if (count >= Restarts.LIMIT) {
+                        throw Restarts.exceeded(count, step);
+                    }
+                    Restore.Status done = restoreNow(restore, status -> progress.accept(status.withRestarts(count)));
+                    if (done.failed() != null && done.failed() > 0) {
+                        new Trouble("Incomplete", failures(done), false).logFailure(restore);
+                    }
+                    return done.completed(clock.instant());
+                },
                 trouble -> failed(before, new Failure(clock.instant(), trouble.reason(), trouble.message())));
+        restarts.forget(restore);
+        return result.withRestarts(count);
+    }
+
+    /** Summarizes what could not be restored, with the first cause. */
+    static String failures(Restore.Status status) {
+        String first = Stream.ofNullable(status.changes())
+                .flatMap(List::stream)
+                .filter(change -> change.action().equals("Failed"))
+                .findFirst()
+                .map(change -> ", such as %s (%s)".formatted(change.object(), change.detail()))
+                .orElse("");
+        return "%d of %d objects could not be restored%s; see status.changes"
+                .formatted(status.failed(), status.total(), first);
     }
 
     private static Restore.Status failed(Restore.@Nullable Status before, Failure failure) {

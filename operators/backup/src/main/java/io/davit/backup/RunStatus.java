@@ -10,6 +10,7 @@ import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** What a BackupRun tells. */
@@ -40,6 +41,7 @@ final class RunStatus {
 
     private static Status of(String progress, Run copy, @Nullable Instant ended) {
         String revision = RunFacts.revision(copy);
+        Optional<Verification> partial = copy.verification().filter(test -> test.unrestorable() > 0);
         return new Status(
                 progress,
                 seconds(copy.started()),
@@ -50,6 +52,12 @@ final class RunStatus {
                 revision.isEmpty() ? null : revision,
                 RunFacts.skew(copy),
                 copy.verification().map(RunStatus::of).orElse(null),
+                null,
+                partial.map(Verification::unrestorable).orElse(null),
+                partial.map(test -> test.unrestorableObjects().stream()
+                                .map(each -> new BackupRun.UnrestorableObject(each.object(), each.cause()))
+                                .toList())
+                        .orElse(null),
                 null);
     }
 
@@ -64,7 +72,10 @@ final class RunStatus {
 
     private static String summary(Run copy) {
         return copy.verification()
-                .map(test -> test.passed() ? "verified" : "not as it was: " + test.message())
+                .map(test -> test.passed()
+                        ? "verified"
+                                + (test.unrestorable() == 0 ? "" : ", %d unrestorable".formatted(test.unrestorable()))
+                        : "not as it was: " + test.message())
                 .orElse("written as files, which have no test");
     }
 
@@ -103,9 +114,10 @@ final class RunStatus {
         if (test == null) {
             return condition("Unknown", "Progressing", "The copy was not restored for a test yet");
         }
+        boolean partial = status != null && status.unrestorable() != null;
         return condition(
                 test.passed() ? "True" : "False",
-                test.passed() ? "Restored" : "Different",
+                !test.passed() ? "Different" : partial ? "PartlyRestored" : "Restored",
                 "%s, at %s".formatted(test.message(), test.time()));
     }
 

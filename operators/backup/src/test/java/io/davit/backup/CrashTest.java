@@ -44,7 +44,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
@@ -141,7 +144,7 @@ class CrashTest {
     }
 
     /** Copies made-up objects. A test of a copy finds whether all of them are there. */
-    private static final class MadeUp implements Copier {
+    private static class MadeUp implements Copier {
         @Override
         public Captured capture(Backup backup, RunWriter run, Consumer<String> progress) {
             for (int i = 0; i < ENTRIES; i++) {
@@ -174,16 +177,26 @@ class CrashTest {
         public Restore.Status restore(Restore restore, RunReader run, Consumer<Restore.Status> progress) {
             throw new UnsupportedOperationException();
         }
+
+        @Override
+        public void deleteLeftoverPods(String owner) {
+            // it starts none
+        }
     }
 
     /** @param patience with requests: those that a life ends in are never answered */
     private static OperatorCluster operator(Life life, OperatorClock clock, Duration patience) {
+        return operator(server, new MadeUp(), life, clock, patience);
+    }
+
+    private static OperatorCluster operator(
+            TestServer server, Copier copier, Life life, OperatorClock clock, Duration patience) {
         KubernetesJson json = new KubernetesJson();
         KubernetesClient client = ClientVariant.of(server.client("admin"), "crash", new MortalRequests(life));
         BackupOperators operators = BackupOperators.of(
                 client,
                 new ApiClient(client, json, patience),
-                new MadeUp(),
+                copier,
                 new Home(folder, folder.resolve("key")),
                 directory -> new MortalPlace(new DirectoryPlace(directory), life),
                 2,
@@ -255,6 +268,66 @@ class CrashTest {
             repository.collectGarbage(Duration.ZERO);
         }
         assertGreenOnesAreGood(clock);
+    }
+
+    @Test
+    void failsARunThatKeepsStoppingTheOperator() {
+        List<String> cleaned = new CopyOnWriteArrayList<>();
+        Copier endless = new MadeUp() {
+            @Override
+            public Captured capture(Backup backup, RunWriter run, Consumer<String> progress) {
+                progress.accept("copies the volume data");
+                while (!Thread.currentThread().isInterrupted()) {
+                    LockSupport.park();
+                }
+                throw new IllegalStateException("this operator has ended");
+            }
+
+            @Override
+            public void deleteLeftoverPods(String owner) {
+                cleaned.add(owner);
+            }
+        };
+        try (TestServer own = new TestServer()) {
+            own.create(own.admin(), """
+                    apiVersion: davit.io/v1
+                    kind: Backup
+                    metadata: {name: huge, namespace: default}
+                    spec: {source: default}
+                    ---
+                    apiVersion: davit.io/v1
+                    kind: BackupRun
+                    metadata: {name: fatal, namespace: default}
+                    spec: {backupRef: {name: huge}}
+                    """);
+            for (String expected : List.of(
+                    "copy: in progress",
+                    "this is attempt 2 of 3",
+                    "this is attempt 3 of 3",
+                    "failed: the operator stopped 3 times during this work (last step: copies the volume data)")) {
+                try (OperatorCluster operator = operator(
+                        own,
+                        endless,
+                        new Life(Integer.MAX_VALUE),
+                        new OperatorClock(Clock.systemUTC()),
+                        Duration.ofSeconds(30))) {
+                    operator.start();
+                    own.admin()
+                            .genericKubernetesResources("davit.io/v1", "BackupRun")
+                            .inNamespace("default")
+                            .withName("fatal")
+                            .waitUntilCondition(
+                                    run -> {
+                                        String status = String.valueOf(
+                                                run.getAdditionalProperties().get("status"));
+                                        return status.contains(expected) && status.contains("copies the volume data");
+                                    },
+                                    30,
+                                    TimeUnit.SECONDS);
+                }
+            }
+        }
+        assertThat(cleaned).hasSize(3).containsOnly("default/huge/fatal");
     }
 
     private static void awaitQuiet(OperatorCluster operator) throws InterruptedException {

@@ -3,6 +3,7 @@ package io.davit.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.davit.copies.Permission;
 import io.davit.copies.location.Home;
 import io.davit.operator.runtime.api.KubernetesJson;
 import io.davit.operator.runtime.cluster.Accounts;
@@ -144,6 +145,19 @@ class OperatorRightsTest {
                         && reason.equals(each.get("reason")))
                 .map(each -> String.valueOf(each.get("message")))
                 .findFirst();
+    }
+
+    @Test
+    void advisesNoRoleBindingInANamespaceThatDoesNotExist() {
+        try (KubernetesClient client = server.client("operator")) {
+            Permission permission = new Permission(client);
+
+            assertThatThrownBy(() -> permission.requireCommands("typo")).hasMessage("namespace typo does not exist");
+            assertThat(permission.refused("create pods", Permission.ALL, "copy"))
+                    .hasMessageContaining("To allow it: kubectl create namespace copy && kubectl create rolebinding");
+            assertThatThrownBy(() -> permission.requireCommands("default"))
+                    .hasMessageContaining("To allow it: kubectl create rolebinding");
+        }
     }
 
     @Test

@@ -36,13 +36,13 @@ final class ApplicationData {
 
     private final KubernetesClient client;
     private final ApiClient api;
-    private final Pods pods;
+
     private final Snapshots storage;
 
     ApplicationData(KubernetesClient client, ApiClient api) {
         this.client = client;
         this.api = api;
-        this.pods = new Pods(client);
+
         this.storage = new Snapshots(client, api);
     }
 
@@ -50,6 +50,7 @@ final class ApplicationData {
     void copy(Command command, String home, RunWriter run) {
         String namespace = Objects.requireNonNullElse(command.namespace(), home);
         DataPath path = new DataPath(DataPath.COMMANDS, namespace, command.name());
+        Pods pods = new Pods(client, run.id().toString());
         String image = command.image();
         if (image == null) {
             Pod pod = pods.ready(namespace, Objects.requireNonNull(command.podSelector()), Duration.ZERO);
@@ -96,6 +97,7 @@ final class ApplicationData {
                     "%s/%s is a block device without files: back up its data with a command"
                             .formatted(path.namespace(), path.name()));
         }
+        Pods pods = new Pods(client, run.id().toString());
         Pod user = pods.using(path.namespace(), path.name()).orElse(null);
         // Many volumes can be on one node only.
         String node = user == null ? null : user.getSpec().getNodeName();

@@ -11,6 +11,7 @@ import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.discovery.Discovery;
 import io.davit.operator.runtime.discovery.ServerResource;
 import io.davit.repository.RunWriter;
+import io.davit.repository.Spool;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.HashSet;
 import java.util.List;
@@ -26,7 +27,7 @@ import java.util.stream.Stream;
 /**
  * Copies the objects of a cluster as they were at one moment.
  *
- * <p>All lists are in memory, compressed, before anything is written: a slow repository cannot make the revision too old to be read, and
+ * <p>All lists are spooled before anything is written: a slow repository cannot make the revision too old to be read, and
  * beginning again leaves nothing behind.
  */
 final class ObjectsAtOnce {
@@ -37,11 +38,9 @@ final class ObjectsAtOnce {
     private static final String API_SERVICES = "/apis/apiregistration.k8s.io/v1/apiservices";
 
     private final ApiClient api;
-    private final Revisions revisions;
 
     ObjectsAtOnce(ApiClient api) {
         this.api = api;
-        this.revisions = new Revisions(api);
     }
 
     /** @param definitions of all custom resources */
@@ -51,7 +50,18 @@ final class ObjectsAtOnce {
         if (sources.isEmpty()) {
             return Captured.withoutObjects();
         }
-        Moment moment = read(sources, home, progress);
+        for (int attempt = 1; ; attempt++) {
+            try (Spool spool = new Spool()) {
+                Optional<Moment> moment = read(new Revisions(api, spool), sources, home, attempt == TRIES, progress);
+                if (moment.isPresent()) {
+                    return copy(moment.get(), sources, run, progress);
+                }
+            }
+            pause();
+        }
+    }
+
+    private static Captured copy(Moment moment, List<Source> sources, RunWriter run, Consumer<String> progress) {
         Map<String, Long> counts = write(moment, run, progress);
         refuseEmpty(sources, counts.keySet());
         return Captured.of(
@@ -62,31 +72,30 @@ final class ObjectsAtOnce {
                 counts);
     }
 
-    private Moment read(List<Source> sources, String home, Consumer<String> progress) {
-        for (int attempt = 1; ; attempt++) {
-            boolean last = attempt == TRIES;
-            // The revision comes first: whatever it has is known to discovery by then.
-            String revision = revisions.present();
-            Discovery discovery = Discovery.read(api);
-            List<ServerResource> served = discovery.resources();
-            sources.forEach(source -> Selection.refuseUndiscovered(source, discovery));
-            List<ListPart> parts = sources.stream()
-                    .flatMap(source -> Selection.of(source, home, served).stream())
-                    .distinct()
-                    .toList();
-            progress.accept("reads %d lists at revision %s".formatted(parts.size(), revision));
-            try {
-                List<Listed> lists = revisions.read(parts, revision, !last);
-                Optional<Listed> definitions = definitions(sources, served, revision, !last);
-                if (last || definitions.stream().allMatch(list -> Definitions.areServed(list, served))) {
-                    refuseMissingNamespaces(lists);
-                    return new Moment(revision, lists, definitions, extensions(served));
-                }
-            } catch (Outdated e) {
-                progress.accept("begins again, since " + e.getMessage());
+    /** Empty if the revision became outdated; never on the last attempt. */
+    private Optional<Moment> read(
+            Revisions revisions, List<Source> sources, String home, boolean last, Consumer<String> progress) {
+        // The revision comes first: whatever it has is known to discovery by then.
+        String revision = revisions.present();
+        Discovery discovery = Discovery.read(api);
+        List<ServerResource> served = discovery.resources();
+        sources.forEach(source -> Selection.refuseUndiscovered(source, discovery));
+        List<ListPart> parts = sources.stream()
+                .flatMap(source -> Selection.of(source, home, served).stream())
+                .distinct()
+                .toList();
+        progress.accept("reads %d lists at revision %s".formatted(parts.size(), revision));
+        try {
+            List<Listed> lists = revisions.read(parts, revision, !last);
+            Optional<Listed> definitions = definitions(revisions, sources, served, revision, !last);
+            if (last || definitions.stream().allMatch(list -> Definitions.areServed(list, served))) {
+                refuseMissingNamespaces(lists);
+                return Optional.of(new Moment(revision, lists, definitions, extensions(served)));
             }
-            pause();
+        } catch (Outdated e) {
+            progress.accept("begins again, since " + e.getMessage());
         }
+        return Optional.empty();
     }
 
     private static void pause() {
@@ -98,8 +107,8 @@ final class ObjectsAtOnce {
         }
     }
 
-    private Optional<Listed> definitions(
-            List<Source> sources, List<ServerResource> served, String revision, boolean strict) {
+    private static Optional<Listed> definitions(
+            Revisions revisions, List<Source> sources, List<ServerResource> served, String revision, boolean strict) {
         boolean unwanted = sources.stream()
                 .allMatch(source ->
                         !ResourceNames.of(null, source.excludedResources()).contain(Selection.DEFINITIONS));

@@ -1,14 +1,12 @@
 package io.davit.backup.capture;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.davit.backup.content.ObjectPage;
-import io.davit.backup.content.ObjectPage.Head;
 import io.davit.backup.content.ObjectPath;
+import io.davit.backup.content.SpooledList;
 import io.davit.copies.BackupException;
 import io.davit.operator.runtime.api.ApiClient;
+import io.davit.repository.Spool;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Gatherers;
@@ -25,7 +23,7 @@ final class Revisions {
 
     private static final String JSON = "application/json";
     private static final int AT_ONCE = 8;
-    private static final int PAGE = 500;
+
     private static final int TRIES = 5;
     private static final int GONE = 410;
 
@@ -33,9 +31,12 @@ final class Revisions {
     private static final Set<Integer> OUTDATED = Set.of(0, 404, GONE, 429);
 
     private final ApiClient api;
+    private final Spool spool;
 
-    Revisions(ApiClient api) {
+    /** @param spool holds the lists that are read */
+    Revisions(ApiClient api, Spool spool) {
         this.api = api;
+        this.spool = spool;
     }
 
     /** A list cannot be read at the revision now, but perhaps at a newer one. */
@@ -95,18 +96,6 @@ final class Revisions {
     }
 
     private Listed pages(ListPart part, String at) {
-        List<byte[]> pages = new ArrayList<>();
-        Head head = new Head("", "");
-        do {
-            String which = head.next().isEmpty() ? at : "continue=" + ListPart.encoded(head.next());
-            byte[] page = api.readBytes(part.url("limit=" + PAGE + (which.isEmpty() ? "" : "&" + which)), JSON);
-            try {
-                head = ObjectPage.head(page);
-            } catch (IOException e) {
-                throw new KubernetesClientException("no list of " + part + ": " + e.getMessage(), e);
-            }
-            pages.add(Listed.compressed(page));
-        } while (!head.next().isEmpty());
-        return new Listed(part, head.revision(), pages);
+        return new Listed(part, SpooledList.read(api, part.resource(), part::url, at, spool));
     }
 }

@@ -12,10 +12,12 @@ public final class Differences {
     private static final int LONGEST = 40;
 
     private final boolean secret;
+    private final boolean ignoreAdditions;
     private final List<String> found = new ArrayList<>();
 
-    private Differences(boolean secret) {
+    private Differences(boolean secret, boolean ignoreAdditions) {
         this.secret = secret;
+        this.ignoreAdditions = ignoreAdditions;
     }
 
     /**
@@ -24,13 +26,23 @@ public final class Differences {
      * @param secret whether values are not to be told
      */
     public static List<String> between(JsonNode backup, JsonNode present, boolean secret) {
-        Differences differences = new Differences(secret);
+        Differences differences = new Differences(secret, false);
         differences.compare("", backup, present);
         return differences.found;
     }
 
+    /**
+     * The first few values of the backup that a newly created object has lost or changed. What its API server added, such as the defaults of a newer version, is
+     * not a difference.
+     */
+    public static List<String> lost(JsonNode backup, JsonNode created, boolean secret) {
+        Differences differences = new Differences(secret, true);
+        differences.compare("", backup, created);
+        return differences.found;
+    }
+
     private void compare(String path, JsonNode backup, JsonNode present) {
-        if (found.size() == MOST || same(backup, present)) {
+        if (found.size() == MOST || same(backup, present) || (ignoreAdditions && isUnset(backup))) {
             return;
         }
         if (backup.isObject() && present.isObject()) {
@@ -40,13 +52,23 @@ public final class Differences {
             for (String name : names) {
                 compare(path.isEmpty() ? name : path + "." + name, backup.path(name), present.path(name));
             }
-        } else if (backup.isArray() && present.isArray() && backup.size() == present.size()) {
+        } else if (backup.isArray()
+                && present.isArray()
+                && (ignoreAdditions ? backup.size() <= present.size() : backup.size() == present.size())) {
             for (int i = 0; i < backup.size(); i++) {
                 compare(path + "[" + i + "]", backup.get(i), present.get(i));
             }
         } else {
             found.add(path + (secret ? "" : " (%s, was %s)".formatted(value(present), value(backup))));
         }
+    }
+
+    /** Versions of Kubernetes differ in which of these they omit. */
+    private static boolean isUnset(JsonNode value) {
+        return value.isMissingNode()
+                || value.isNull()
+                || (value.isArray() && value.isEmpty())
+                || (value.isObject() && value.valueStream().allMatch(Differences::isUnset));
     }
 
     private static boolean same(JsonNode one, JsonNode other) {

@@ -4,8 +4,10 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import io.davit.operator.runtime.discovery.ServerResource;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -32,51 +34,54 @@ public final class ObjectPage {
         void visit(ObjectPath path, byte[] json);
     }
 
-    public static Head head(byte[] page) throws IOException {
-        String revision = "";
-        String next = "";
-        try (JsonParser parser = JSON.createParser(page)) {
+    /**
+     * Reads a page to its end, with one object in memory at a time.
+     *
+     * @throws IOException if it is not a list, or is truncated
+     */
+    public static Head cut(ServerResource resource, InputStream page, Visitor visitor) throws IOException {
+        Head head = new Head("", "");
+        RecordingInputStream recorded = new RecordingInputStream(page);
+        try (JsonParser parser = JSON.createParser(recorded)) {
             expect(parser, parser.nextToken(), JsonToken.START_OBJECT);
             while (parser.nextToken() == JsonToken.FIELD_NAME) {
-                boolean metadata = parser.currentName().equals("metadata");
-                if (parser.nextToken() != JsonToken.START_OBJECT || !metadata) {
-                    parser.skipChildren();
-                    continue;
-                }
-                while (parser.nextToken() == JsonToken.FIELD_NAME) {
-                    String field = parser.currentName();
-                    parser.nextToken();
-                    switch (field) {
-                        case "resourceVersion" -> revision = text(parser);
-                        case "continue" -> next = text(parser);
-                        default -> parser.skipChildren();
+                String field = parser.currentName();
+                JsonToken value = parser.nextToken();
+                if (field.equals("metadata") && value == JsonToken.START_OBJECT) {
+                    head = head(parser);
+                } else if (field.equals("items") && value == JsonToken.START_ARRAY) {
+                    while (parser.nextToken() == JsonToken.START_OBJECT) {
+                        item(resource, recorded, parser, visitor);
                     }
+                    expect(parser, parser.currentToken(), JsonToken.END_ARRAY);
+                } else {
+                    parser.skipChildren();
                 }
-                return new Head(revision, next);
+            }
+            // Closing a response before its end would reset the connection.
+            page.transferTo(OutputStream.nullOutputStream());
+        }
+        return head;
+    }
+
+    private static Head head(JsonParser parser) throws IOException {
+        String revision = "";
+        String next = "";
+        while (parser.nextToken() == JsonToken.FIELD_NAME) {
+            String field = parser.currentName();
+            parser.nextToken();
+            switch (field) {
+                case "resourceVersion" -> revision = text(parser);
+                case "continue" -> next = text(parser);
+                default -> parser.skipChildren();
             }
         }
         return new Head(revision, next);
     }
 
-    public static void cut(ServerResource resource, byte[] page, Visitor visitor) throws IOException {
-        try (JsonParser parser = JSON.createParser(page)) {
-            expect(parser, parser.nextToken(), JsonToken.START_OBJECT);
-            while (parser.nextToken() == JsonToken.FIELD_NAME) {
-                boolean items = parser.currentName().equals("items");
-                if (parser.nextToken() != JsonToken.START_ARRAY || !items) {
-                    parser.skipChildren();
-                    continue;
-                }
-                while (parser.nextToken() == JsonToken.START_OBJECT) {
-                    item(resource, page, parser, visitor);
-                }
-            }
-        }
-    }
-
-    private static void item(ServerResource resource, byte[] page, JsonParser parser, Visitor visitor)
+    private static void item(ServerResource resource, RecordingInputStream page, JsonParser parser, Visitor visitor)
             throws IOException {
-        int begin = (int) parser.currentTokenLocation().getByteOffset();
+        long begin = parser.currentTokenLocation().getByteOffset();
         String namespace = null;
         String name = null;
         boolean typed = false;
@@ -98,26 +103,23 @@ public final class ObjectPage {
                 }
             }
         }
-        int end = (int) parser.currentLocation().getByteOffset();
+        long end = parser.currentLocation().getByteOffset();
         ObjectPath path = ObjectPath.of(
                 resource,
                 namespace == null || namespace.isEmpty() ? null : namespace,
                 Objects.requireNonNull(name, "an object without a name"));
-        visitor.visit(path, object(typed ? null : resource, page, begin, end));
+        visitor.visit(path, typed ? page.take(begin, end) : withKind(resource, page.take(begin, end)));
     }
 
-    /** @param kind is put in front, since lists of built-in kinds leave it out; null if it is there */
-    private static byte[] object(@Nullable ServerResource kind, byte[] page, int begin, int end) {
-        ByteArrayOutputStream object = new ByteArrayOutputStream(end - begin + 64);
-        int from = begin;
-        if (kind != null) {
-            object.writeBytes("{\"kind\":\"%s\",\"apiVersion\":\"%s\","
-                    .formatted(kind.kind(), kind.apiVersion())
-                    .getBytes(StandardCharsets.UTF_8));
-            from++;
-        }
-        object.write(page, from, end - from);
-        return object.toByteArray();
+    /** Lists of built-in kinds omit the kind of their items. */
+    private static byte[] withKind(ServerResource kind, byte[] object) {
+        byte[] prefix = "{\"kind\":\"%s\",\"apiVersion\":\"%s\","
+                .formatted(kind.kind(), kind.apiVersion())
+                .getBytes(StandardCharsets.UTF_8);
+        return ByteBuffer.allocate(prefix.length + object.length - 1)
+                .put(prefix)
+                .put(object, 1, object.length - 1)
+                .array();
     }
 
     private static String text(JsonParser parser) throws IOException {

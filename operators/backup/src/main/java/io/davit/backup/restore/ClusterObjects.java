@@ -4,20 +4,17 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.backup.content.ObjectJson;
 import io.davit.backup.content.ObjectPage;
-import io.davit.backup.content.ObjectPage.Head;
 import io.davit.backup.content.ObjectPath;
+import io.davit.backup.content.SpooledList;
 import io.davit.copies.BackupException;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.discovery.Discovery;
 import io.davit.operator.runtime.discovery.ServerResource;
+import io.davit.repository.Spool;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import java.io.IOException;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
@@ -31,7 +28,7 @@ final class ClusterObjects {
     private static final String JSON = "application/json";
     private static final String MERGE = "application/merge-patch+json";
     private static final String MANAGER = "fieldManager=davit-restore";
-    private static final int PAGE = 500;
+    private static final int POLLS = 300;
 
     private final ApiClient api;
     private final String dryRun;
@@ -75,32 +72,14 @@ final class ClusterObjects {
         });
     }
 
-    /** Those of these names that are in the object's namespace. */
-    Map<String, ObjectNode> list(ObjectPath any, Set<String> names) {
-        ObjectPath place = served(any);
+    /** Visits the objects of this one's resource in its namespace. */
+    void list(ObjectPath any, Spool spool, ObjectPage.Visitor visitor) {
         ServerResource resource = served.get(any.resource());
-        Map<String, ObjectNode> found = new HashMap<>();
-        if (resource == null) {
-            return found;
+        if (resource != null) {
+            String url = served(any).listUrl();
+            SpooledList.read(api, resource, query -> url + "?" + query, "", spool)
+                    .forEach(visitor);
         }
-        String next = "";
-        do {
-            String url = place.listUrl() + "?limit=" + PAGE
-                    + (next.isEmpty() ? "" : "&continue=" + URLEncoder.encode(next, StandardCharsets.UTF_8));
-            byte[] page = api.readBytes(url, JSON);
-            try {
-                Head head = ObjectPage.head(page);
-                ObjectPage.cut(resource, page, (path, json) -> {
-                    if (names.contains(path.name())) {
-                        found.put(path.name(), ObjectJson.read(path.toString(), json));
-                    }
-                });
-                next = head.next();
-            } catch (IOException e) {
-                throw new KubernetesClientException("no list at " + url + ": " + e.getMessage(), e);
-            }
-        } while (!next.isEmpty());
-        return found;
     }
 
     Optional<ObjectNode> get(ObjectPath object) {
@@ -165,8 +144,12 @@ final class ClusterObjects {
 
     /** Deletes the object, whose dependents stay for the next one of its name, and waits until it is gone. */
     void delete(ObjectPath object, String uid) {
+        delete(object, uid, "Orphan");
+    }
+
+    void delete(ObjectPath object, String uid, String propagationPolicy) {
         ObjectNode options = ObjectJson.object();
-        options.put("propagationPolicy", "Orphan");
+        options.put("propagationPolicy", propagationPolicy);
         options.putObject("preconditions").put("uid", uid);
         try {
             api.tell("DELETE", served(object).url() + "?" + MANAGER + dryRun, JSON, options);
@@ -191,6 +174,24 @@ final class ClusterObjects {
         }
         throw new BackupException(
                 "StillDeleting", object + " is being deleted and does not go: see its finalizers, then restore again");
+    }
+
+    /** Waits until a CRD is served, for half a minute at most. */
+    void awaitEstablished(ObjectPath definition) {
+        for (int i = 0; i < POLLS && !isEstablished(definition); i++) {
+            pause(i < 10 ? 20 : 100);
+        }
+    }
+
+    /** One that does not exist could not be restored, so there is nothing to wait for. */
+    private boolean isEstablished(ObjectPath definition) {
+        return get(definition)
+                .map(present -> present.path("status")
+                        .path("conditions")
+                        .valueStream()
+                        .anyMatch(condition -> condition.path("type").asText().equals("Established")
+                                && condition.path("status").asText().equals("True")))
+                .orElse(true);
     }
 
     static void pause(long millis) {

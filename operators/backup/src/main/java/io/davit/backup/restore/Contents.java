@@ -12,17 +12,14 @@ import java.util.List;
 /** The objects of a run, as they are sent to the cluster and compared with what is there. */
 final class Contents {
 
-    private static final String DEFINITIONS = "customresourcedefinitions.apiextensions.k8s.io";
     private static final String METADATA = "metadata";
 
     private final RunReader run;
     private final Choice choice;
-    private final Purpose purpose;
 
-    Contents(RunReader run, Choice choice, Purpose purpose) {
+    Contents(RunReader run, Choice choice) {
         this.run = run;
         this.choice = choice;
-        this.purpose = purpose;
     }
 
     /** As it was when it was copied. */
@@ -36,7 +33,7 @@ final class Contents {
         String resource = planned.from().resource();
         tidy(resource, object);
         move(planned.from(), object);
-        if (resource.equals("services") && purpose == Purpose.USE) {
+        if (resource.equals("services")) {
             object.set("spec", read(planned.entry()).withObject("/spec"));
         }
         return object;
@@ -65,12 +62,6 @@ final class Contents {
         OwnFields.removeSpecial(resource, object);
         if (!choice.statusOf().contains(resource)) {
             object.remove(OwnFields.STATUS);
-        }
-        if (purpose == Purpose.PROOF
-                && resource.equals(DEFINITIONS)
-                && object.path("spec") instanceof ObjectNode spec) {
-            // Its webhook cannot be reached from there.
-            spec.remove("conversion");
         }
     }
 

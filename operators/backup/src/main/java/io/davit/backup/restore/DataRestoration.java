@@ -8,6 +8,7 @@ import io.davit.backup.content.ObjectPath;
 import io.davit.backup.content.VolumeSnapshots;
 import io.davit.backup.restore.Tally.Done;
 import io.davit.copies.BackupException;
+import io.davit.copies.Trouble;
 import io.davit.copies.command.OwnPod;
 import io.davit.copies.command.OwnPods;
 import io.davit.copies.command.PodContainer;
@@ -59,6 +60,7 @@ final class DataRestoration {
     DataRestoration(
             KubernetesClient client,
             ApiClient api,
+            Pods pods,
             RunReader run,
             Map<String, Entry> entries,
             Choice choice,
@@ -66,7 +68,7 @@ final class DataRestoration {
             boolean dryRun) {
         this.client = client;
         this.api = api;
-        this.pods = new Pods(client);
+        this.pods = pods;
         this.run = run;
         this.entries = entries;
         this.choice = choice;
@@ -114,7 +116,7 @@ final class DataRestoration {
         try {
             work.run();
         } catch (IOException | BackupException | KubernetesClientException e) {
-            tally.add(path.toString(), Done.Failed, Objects.toString(e.getMessage()));
+            tally.add(path.toString(), Done.Failed, Trouble.describe(e));
         }
     }
 

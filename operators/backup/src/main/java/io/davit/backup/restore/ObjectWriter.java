@@ -26,7 +26,7 @@ final class ObjectWriter {
 
     /** Parts of specs that cannot be changed, and that a copy has lost or has from another cluster. */
     private static final Map<String, List<String>> IMMUTABLE = Map.of(
-            "pods", List.of("nodeName"),
+            "pods", List.of("nodeName", "affinity", "topologySpreadConstraints", "ephemeralContainers"),
             "persistentvolumeclaims", List.of("volumeName", "dataSource", "dataSourceRef"),
             "jobs.batch", List.of("selector", "template"));
 
@@ -34,19 +34,18 @@ final class ObjectWriter {
     private final Contents contents;
     private final Choice choice;
     private final Owners owners;
-    private final Purpose purpose;
+
     private final Volumes volumes;
 
     /**
      * @param volumes what is known of the run's claims
      */
-    ObjectWriter(
-            ClusterObjects cluster, Contents contents, Choice choice, Owners owners, Purpose purpose, Volumes volumes) {
+    ObjectWriter(ClusterObjects cluster, Contents contents, Choice choice, Owners owners, Volumes volumes) {
         this.cluster = cluster;
         this.contents = contents;
         this.choice = choice;
         this.owners = owners;
-        this.purpose = purpose;
+
         this.volumes = volumes;
     }
 
@@ -125,9 +124,7 @@ final class ObjectWriter {
 
     private ObjectNode newObject(Planned planned) {
         ObjectNode body = contents.wanted(planned);
-        if (purpose == Purpose.USE) {
-            volumes.prepare(planned, body, contents.volumeOf(planned));
-        }
+        volumes.prepare(planned, body, contents.volumeOf(planned));
         ArrayNode references = owners.references(planned.owners(), planned.to());
         if (!references.isEmpty()) {
             body.withObject("/metadata").set("ownerReferences", references);
@@ -149,8 +146,11 @@ final class ObjectWriter {
                 } else if (e.getCode() == ClusterObjects.INVALID
                         && planned.to().resource().equals("services")
                         && attempt == 1) {
-                    // Its addresses or ports are somebody else's now.
+                    // Its addresses or ports are taken, or outside this cluster's ranges.
                     OwnFields.removeAddresses(body.withObject("/spec"));
+                    if (body.at("/spec/ipFamilyPolicy").asText().equals("PreferDualStack")) {
+                        body.withObject("/spec").remove("ipFamilies");
+                    }
                 } else if (attempt == TRIES || !TRANSIENT.contains(e.getCode())) {
                     throw e;
                 }
@@ -202,7 +202,7 @@ final class ObjectWriter {
     }
 
     /** Leaves an object what the cluster gave it. */
-    private static void keep(ObjectPath path, ObjectNode present, ObjectNode body) {
+    static void keep(ObjectPath path, ObjectNode present, ObjectNode body) {
         ObjectNode metadata = body.withObject("/metadata");
         JsonNode old = present.path("metadata");
         for (String field : List.of("uid", "resourceVersion", "ownerReferences", "finalizers")) {
@@ -225,12 +225,6 @@ final class ObjectWriter {
     private Result written(Planned planned, Done done, String detail, ObjectNode answer) {
         String uid = ClusterObjects.uid(answer);
         JsonNode has = answer.path("metadata").path("ownerReferences");
-        if (purpose == Purpose.PROOF) {
-            List<String> differences = contents.differences(planned.from(), contents.read(planned.entry()), answer);
-            return differences.isEmpty()
-                    ? new Result(planned, done, detail, uid, has, false)
-                    : new Result(planned, Done.Failed, "differs: " + String.join(", ", differences), uid, has, false);
-        }
         if (choice.statusOf().contains(planned.from().resource())) {
             restoreStatus(planned);
         }
@@ -267,7 +261,7 @@ final class ObjectWriter {
                     > result.owners().size()) {
                 restoreOwners(result, references);
             }
-            if (purpose == Purpose.USE && result.done() != Done.Kept) {
+            if (result.done() != Done.Kept) {
                 restoreManagers(planned);
             }
             return Optional.empty();

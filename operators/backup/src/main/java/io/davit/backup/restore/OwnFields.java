@@ -53,7 +53,13 @@ final class OwnFields {
     static void removeSpecial(String resource, ObjectNode object) {
         ObjectNode spec = object.path(SPEC) instanceof ObjectNode found ? found : object.objectNode();
         switch (resource) {
-            case "pods" -> spec.remove(List.of("nodeName", "ephemeralContainers"));
+            case "pods" -> {
+                spec.remove("ephemeralContainers");
+                if (!ClusterOwned.isMirrorPod(object)) {
+                    spec.remove("nodeName");
+                }
+                removeMergedLabelKeys(spec);
+            }
             case "services" -> removeAddresses(spec);
             case "persistentvolumeclaims" -> {
                 spec.remove(List.of("volumeName", "dataSource", "dataSourceRef"));
@@ -81,6 +87,36 @@ final class OwnFields {
             }
             default -> {
                 // nothing but the common ones
+            }
+        }
+    }
+
+    /**
+     * The API server turns {@code matchLabelKeys} and {@code mismatchLabelKeys} of a new pod into selector requirements, and rejects a pod that has them already.
+     *
+     * @see <a href="https://kubernetes.io/docs/concepts/scheduling-eviction/assign-pod-node/#matchlabelkeys">matchLabelKeys</a>
+     */
+    private static void removeMergedLabelKeys(ObjectNode spec) {
+        for (String field : List.of("affinity", "topologySpreadConstraints")) {
+            for (JsonNode term : spec.path(field).findParents("labelSelector")) {
+                if (term.get("labelSelector") instanceof ObjectNode selector
+                        && selector.get("matchExpressions") instanceof ArrayNode requirements) {
+                    term.path("matchLabelKeys").forEach(key -> removeLast(requirements, key, "In"));
+                    term.path("mismatchLabelKeys").forEach(key -> removeLast(requirements, key, "NotIn"));
+                    removeIfEmpty(selector, "matchExpressions");
+                }
+            }
+        }
+    }
+
+    private static void removeLast(ArrayNode requirements, JsonNode key, String operator) {
+        for (int i = requirements.size() - 1; i >= 0; i--) {
+            JsonNode each = requirements.get(i);
+            if (each.path("key").equals(key)
+                    && each.path("operator").asText().equals(operator)
+                    && each.path("values").size() == 1) {
+                requirements.remove(i);
+                return;
             }
         }
     }

@@ -9,12 +9,15 @@ import io.davit.backup.restore.Planned.Present;
 import io.davit.crds.backup.Restore.ConflictPolicy;
 import io.davit.repository.Entry;
 import io.davit.repository.RunReader;
+import io.davit.repository.Spool;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
@@ -31,13 +34,11 @@ final class Plan {
     private final Choice choice;
     private final ClusterObjects cluster;
     private final Contents contents;
-    private final Purpose purpose;
 
-    Plan(Choice choice, ClusterObjects cluster, Contents contents, Purpose purpose) {
+    Plan(Choice choice, ClusterObjects cluster, Contents contents) {
         this.choice = choice;
         this.cluster = cluster;
         this.contents = contents;
-        this.purpose = purpose;
     }
 
     /** @param needed whether it is restored since others need it, and only if it is missing */
@@ -86,26 +87,42 @@ final class Plan {
                 .collect(Collectors.groupingBy(
                         each -> choice.target(each.from()).listUrl(), LinkedHashMap::new, Collectors.toList()))
                 .values();
-        return groups.stream()
-                .gather(Gatherers.mapConcurrent(AT_ONCE, this::group))
-                .flatMap(List::stream)
-                .toList();
+        try (Spool spool = new Spool()) {
+            return groups.stream()
+                    .gather(Gatherers.mapConcurrent(AT_ONCE, group -> group(group, spool)))
+                    .flatMap(List::stream)
+                    .toList();
+        }
     }
 
-    private List<Planned> group(List<Wanted> group) {
-        Set<String> names =
-                group.stream().map(each -> choice.target(each.from()).name()).collect(Collectors.toSet());
-        Map<String, ObjectNode> present =
-                cluster.list(choice.target(group.getFirst().from()), names);
+    /** Holds one object of the group in memory at a time. */
+    private List<Planned> group(List<Wanted> group, Spool spool) {
+        Map<String, List<Wanted>> unseen = group.stream()
+                .collect(Collectors.groupingBy(
+                        each -> choice.target(each.from()).name(), LinkedHashMap::new, Collectors.toList()));
         List<Planned> planned = new ArrayList<>();
-        for (Wanted each : group) {
-            ObjectNode copy = contents.read(each.entry());
-            if (each.needed() || choice.wantsLabels(copy)) {
-                planned.add(decide(
-                        each, copy, present.get(choice.target(each.from()).name())));
+        cluster.list(choice.target(group.getFirst().from()), spool, (path, json) -> {
+            for (Wanted each : Objects.requireNonNullElse(unseen.remove(path.name()), List.<Wanted>of())) {
+                plan(each, json).ifPresent(planned::add);
             }
-        }
+        });
+        unseen.values().stream()
+                .flatMap(List::stream)
+                .forEach(each -> plan(each, null).ifPresent(planned::add));
         return planned;
+    }
+
+    private Optional<Planned> plan(Wanted wanted, byte @Nullable [] present) {
+        return InFlightBytes.with(
+                wanted.entry(),
+                () -> Optional.of(contents.read(wanted.entry()))
+                        .filter(copy -> wanted.needed() || choice.wantsLabels(copy))
+                        .map(copy -> decide(
+                                wanted,
+                                copy,
+                                present == null
+                                        ? null
+                                        : ObjectJson.read(wanted.from().toString(), present))));
     }
 
     private Planned decide(Wanted wanted, ObjectNode copy, @Nullable ObjectNode present) {
@@ -118,7 +135,7 @@ final class Plan {
                         ClusterObjects.uid(present),
                         present.path("metadata").path("ownerReferences").deepCopy());
         ObjectNode staying = present == null || present.path("metadata").has("deletionTimestamp") ? null : present;
-        String why = purpose == Purpose.PROOF ? "" : Ended.why(from.resource(), copy);
+        String why = ClusterOwned.why(from, copy).orElseGet(() -> Ended.why(from.resource(), copy));
         List<String> differences = staying == null ? List.of() : contents.differences(from, copy, staying);
         Action action = !why.isEmpty()
                 ? Action.LEAVE_OUT

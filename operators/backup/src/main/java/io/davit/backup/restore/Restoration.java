@@ -5,6 +5,7 @@ import io.davit.backup.content.ObjectPath;
 import io.davit.backup.restore.Planned.Action;
 import io.davit.backup.restore.Tally.Done;
 import io.davit.copies.BackupException;
+import io.davit.copies.command.Pods;
 import io.davit.crds.backup.Restore;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.repository.Entry;
@@ -30,25 +31,11 @@ public final class Restoration {
 
     private final KubernetesClient client;
     private final ApiClient api;
-    private final Purpose purpose;
 
     /** @param api of the same cluster as the client */
     public Restoration(KubernetesClient client, ApiClient api) {
-        this(client, api, Purpose.USE);
-    }
-
-    private Restoration(KubernetesClient client, ApiClient api, Purpose purpose) {
         this.client = client;
         this.api = api;
-        this.purpose = purpose;
-    }
-
-    /**
-     * One that only proves that a run can be restored, into an empty API layer without controllers. Each object that is not as it was, but for
-     * the fields that a cluster sets itself, counts as failed. Application data are left out.
-     */
-    public static Restoration proof(KubernetesClient client, ApiClient api) {
-        return new Restoration(client, api, Purpose.PROOF);
     }
 
     /**
@@ -62,12 +49,12 @@ public final class Restoration {
         String name = run.run().id().name();
         Choice choice = Choice.of(restore.getSpec());
         ClusterObjects cluster = new ClusterObjects(api, dryRun);
-        Contents contents = new Contents(run, choice, purpose);
+        Contents contents = new Contents(run, choice);
         Map<String, Entry> data = data(run);
 
         Tally beginning = new Tally(name, 0, progress);
         beginning.begin("compares the run with the cluster");
-        Plan plan = new Plan(choice, cluster, contents, purpose);
+        Plan plan = new Plan(choice, cluster, contents);
         List<Planned> planned = plan.all(run);
         if (!dryRun && awaitLeavingNamespaces(planned, cluster, beginning)) {
             planned = plan.all(run);
@@ -77,23 +64,19 @@ public final class Restoration {
         if (!dryRun) {
             refuseConflicts(planned, tally);
         }
-        if (purpose == Purpose.USE) {
-            new WriteAccess(client).require(planned);
-        }
+        new WriteAccess(client).require(planned);
 
         Owners owners = new Owners(planned.stream().map(Planned::uid).collect(Collectors.toSet()), cluster::isOwner);
-        DataRestoration applications = new DataRestoration(client, api, run, data, choice, tally, dryRun);
+
         String uid = Objects.requireNonNullElseGet(
                 restore.getMetadata().getUid(), () -> UUID.randomUUID().toString());
+        DataRestoration applications =
+                new DataRestoration(client, api, new Pods(client, uid), run, data, choice, tally, dryRun);
         Volumes volumes = Volumes.of(paths, applications::isSnapshot, planned, name, uid);
-        ObjectWriter writer = new ObjectWriter(cluster, contents, choice, owners, purpose, volumes);
-        Steps steps = new Steps(planned, cluster, writer, tally, purpose == Purpose.USE, dryRun);
-        if (purpose == Purpose.PROOF) {
-            steps.all(() -> {});
-        } else {
-            steps.all(() -> applications.volumes(paths));
-            applications.commands(paths, restore);
-        }
+        ObjectWriter writer = new ObjectWriter(cluster, contents, choice, owners, volumes);
+        Steps steps = new Steps(planned, cluster, writer, tally, dryRun);
+        steps.all(() -> applications.volumes(paths));
+        applications.commands(paths, restore);
         return tally.end(dryRun);
     }
 

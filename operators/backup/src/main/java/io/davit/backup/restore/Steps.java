@@ -1,6 +1,5 @@
 package io.davit.backup.restore;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.davit.backup.content.ObjectPath;
 import io.davit.backup.restore.ObjectWriter.Result;
 import io.davit.backup.restore.Planned.Action;
@@ -24,14 +23,11 @@ final class Steps {
     /** What is refused by a webhook or an extension server that is being restored itself may be taken some seconds later, in milliseconds. */
     private static final List<Integer> LATER = List.of(500, 1_000, 2_000, 4_000, 8_000);
 
-    private static final int POLLS = 300;
-    private static final int POLL = 100;
-
     private final List<Planned> planned;
     private final ClusterObjects cluster;
     private final ObjectWriter writer;
     private final Tally tally;
-    private final boolean patient;
+
     private final boolean dryRun;
 
     /** Kinds, and groups as {@code *.example.com}, that the cluster has as soon as others are restored. */
@@ -40,19 +36,13 @@ final class Steps {
     private final Set<String> newNamespaces = new HashSet<>();
     private final List<Result> results = new ArrayList<>();
 
-    /** @param patient whether to try again later what failed for a reason that may pass */
-    Steps(
-            List<Planned> planned,
-            ClusterObjects cluster,
-            ObjectWriter writer,
-            Tally tally,
-            boolean patient,
-            boolean dryRun) {
+    Steps(List<Planned> planned, ClusterObjects cluster, ObjectWriter writer, Tally tally, boolean dryRun) {
+
         this.planned = planned;
         this.cluster = cluster;
         this.writer = writer;
         this.tally = tally;
-        this.patient = patient && !dryRun;
+
         this.dryRun = dryRun;
         for (Planned each : planned) {
             switch (each.to().resource()) {
@@ -79,7 +69,7 @@ final class Steps {
             if (!objects.isEmpty()) {
                 tally.begin("restores " + objects.getFirst().to().resource());
             }
-            later.addAll(restore(objects, patient));
+            later.addAll(restore(objects, !dryRun));
             switch (step) {
                 case Order.DEFINITIONS -> awaitDefinitions(objects);
                 case Order.NAMESPACES -> addNamespaces();
@@ -128,7 +118,7 @@ final class Steps {
                 return Result.without(object, Done.Recreated, object.detail(), false);
             }
         }
-        return writer.restore(object);
+        return InFlightBytes.with(object.entry(), () -> writer.restore(object));
     }
 
     private void again(List<Planned> postponed) {
@@ -145,26 +135,8 @@ final class Steps {
         if (dryRun) {
             return;
         }
-        for (Planned definition : definitions) {
-            for (int i = 0; i < POLLS && !isEstablished(definition.to()); i++) {
-                ClusterObjects.pause(POLL);
-            }
-        }
+        definitions.forEach(definition -> cluster.awaitEstablished(definition.to()));
         cluster.discover();
-    }
-
-    /** One that is not there will not be: it could not be restored. */
-    private boolean isEstablished(ObjectPath definition) {
-        Optional<? extends JsonNode> present = cluster.get(definition);
-        if (present.isEmpty()) {
-            return true;
-        }
-        for (JsonNode condition : present.get().path("status").path("conditions")) {
-            if (condition.path("type").asText().equals("Established")) {
-                return condition.path("status").asText().equals("True");
-            }
-        }
-        return false;
     }
 
     /** Makes the namespaces that objects are restored into and that the run does not have. */
@@ -199,7 +171,8 @@ final class Steps {
         tally.begin("restores owners and managers");
         results.stream()
                 .filter(result -> !result.uid().isEmpty())
-                .gather(Gatherers.mapConcurrent(AT_ONCE, writer::finish))
+                .gather(Gatherers.mapConcurrent(
+                        AT_ONCE, result -> InFlightBytes.with(result.planned().entry(), () -> writer.finish(result))))
                 .flatMap(Optional::stream)
                 .forEach(failed -> tally.add(failed.planned().to().toString(), failed.done(), failed.detail()));
     }

@@ -75,10 +75,6 @@ final class Scratch implements AutoCloseable {
         api = new ApiClient(client, json, PATIENCE);
     }
 
-    KubernetesClient client() {
-        return client;
-    }
-
     ApiClient api() {
         return api;
     }

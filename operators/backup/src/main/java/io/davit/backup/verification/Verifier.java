@@ -2,36 +2,37 @@ package io.davit.backup.verification;
 
 import io.davit.backup.content.ObjectJson;
 import io.davit.backup.content.ObjectPath;
-import io.davit.backup.restore.Restoration;
+import io.davit.backup.restore.TrialRestore;
 import io.davit.copies.BackupException;
-import io.davit.crds.backup.Restore;
-import io.davit.crds.backup.Restore.Change;
-import io.davit.crds.backup.Restore.ConflictPolicy;
 import io.davit.repository.Entry;
 import io.davit.repository.RepositoryException;
 import io.davit.repository.RepositoryException.Reason;
 import io.davit.repository.RunReader;
 import io.davit.repository.Verification;
+import io.davit.repository.Verification.Unrestorable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.time.Clock;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
 /**
  * Restores a run for a test, and compares each object with its copy. Application data are read whole, and so compared with their hashes.
  *
- * <p>An object that differs, or that no API server would take any more, fails the run.
+ * <p>Only damage fails the run. An object that is rejected or changed is named in the result, and the rest of the run stays usable.
  */
 public final class Verifier {
 
     private static final Set<Reason> DAMAGE = Set.of(Reason.Damaged, Reason.Missing, Reason.WrongKey);
     private static final int NAMED = 3;
+    private static final int LISTED = 100;
 
     private final Clock clock;
 
@@ -53,62 +54,47 @@ public final class Verifier {
             }
             return new Verification(clock.instant(), false, 0, Objects.toString(e.getMessage()));
         } catch (BackupException e) {
+            if (!e.reason().equals("Unreadable")) {
+                throw e;
+            }
             return new Verification(clock.instant(), false, 0, Objects.toString(e.getMessage()));
         }
     }
 
     private Verification judge(RunReader run) {
-        List<String> extensions = new ArrayList<>();
+        Set<String> extensions = new HashSet<>();
         for (JsonNode extension : run.run().facts().path("extensions")) {
             extensions.add(extension.asString());
         }
-        long read = readOthers(run, Set.copyOf(extensions));
-        long objects = count(run, true);
+        long read = readOthers(run, extensions);
+        long objects = run.run().entries() - read;
         if (objects == 0) {
             return new Verification(clock.instant(), true, read, "%d streams can be read".formatted(read));
         }
-        Restore.Status restored = restore(run, extensions);
-        long failed = Objects.requireNonNullElse(restored.failed(), 0L);
-        String message = failed == 0
-                ? "%d objects are restored as they were".formatted(objects)
-                        + (read == 0 ? "" : ", %d contents can be read".formatted(read))
-                : "%d of %d objects cannot be restored as they were: %s".formatted(failed, objects, named(restored));
-        return new Verification(clock.instant(), failed == 0, objects + read, message);
-    }
-
-    private static Restore.Status restore(RunReader run, List<String> extensions) {
-        Restore restore = new Restore();
-        restore.setSpec(new Restore.Spec(
-                run.run().id().series(),
-                null,
-                null,
-                null,
-                null,
-                null,
-                null,
-                extensions,
-                ConflictPolicy.Update,
-                null,
-                null,
-                false));
+        AtomicLong failures = new AtomicLong();
+        List<Unrestorable> listed = new ArrayList<>();
         try (Scratch scratch = new Scratch()) {
-            return Restoration.proof(scratch.client(), scratch.api()).restore(restore, run, progress -> {});
+            new TrialRestore(scratch.api(), run).restore(extensions, failure -> {
+                if (failures.incrementAndGet() <= LISTED) {
+                    listed.add(failure);
+                }
+            });
         }
+        long failed = failures.get();
+        String message = (failed == 0 ? "" : "%d of ".formatted(objects - failed))
+                + "%d objects are restored as they were".formatted(objects)
+                + (read == 0 ? "" : ", %d contents can be read".formatted(read))
+                + (failed == 0 ? "" : "; %d cannot be recreated: %s".formatted(failed, named(listed)));
+        return new Verification(
+                clock.instant(), failed < objects + read, objects + read, message, failed, List.copyOf(listed));
     }
 
-    private static String named(Restore.Status restored) {
-        return Objects.requireNonNullElse(restored.changes(), List.<Change>of()).stream()
-                .filter(change -> change.action().equals("Failed"))
-                .limit(NAMED)
-                .map(change -> change.object() + ": " + change.detail())
-                .collect(Collectors.joining("; "));
-    }
-
-    private static long count(RunReader run, boolean objects) {
-        try (var entries = run.entries()) {
-            return entries.filter(entry -> entry.path().startsWith(ObjectPath.ROOT) == objects)
-                    .count();
-        }
+    private static String named(List<Unrestorable> objects) {
+        return objects.stream()
+                        .limit(NAMED)
+                        .map(each -> "%s (%s)".formatted(each.object(), each.cause()))
+                        .collect(Collectors.joining(", "))
+                + (objects.size() > NAMED ? ", …" : "");
     }
 
     /** Reads application data, and objects whose kinds an extension server has. */

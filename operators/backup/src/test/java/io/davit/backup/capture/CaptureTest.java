@@ -15,6 +15,7 @@ import io.davit.operator.runtime.api.KubernetesJson;
 import io.davit.operator.runtime.connection.Connections;
 import io.davit.operator.runtime.discovery.Discovery;
 import io.davit.operator.runtime.discovery.ServerResource;
+import io.davit.repository.Spool;
 import io.davit.test.DavitExtension;
 import io.davit.test.RunningDavit;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -210,7 +211,7 @@ class CaptureTest {
     void whatIsGoneAtTheRevisionHasEverythingReadAgain() {
         ServerResource gone = new ServerResource("example.com", "v1", "wrecks", "Wreck", true, Set.of("list"));
         List<ListPart> parts = List.of(new ListPart(gone, null, "", null, false));
-        Revisions revisions = new Revisions(api);
+        Revisions revisions = new Revisions(api, new Spool());
         String present = revisions.present();
 
         assertThatThrownBy(() -> revisions.read(parts, present, true)).isInstanceOf(Revisions.Outdated.class);

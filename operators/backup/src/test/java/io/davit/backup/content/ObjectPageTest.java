@@ -4,11 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.davit.operator.runtime.discovery.ServerResource;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -21,9 +25,7 @@ class ObjectPageTest {
     private static Map<String, String> cut(String page) throws IOException {
         Map<String, String> objects = new LinkedHashMap<>();
         ObjectPage.cut(
-                MAPS,
-                page.getBytes(StandardCharsets.UTF_8),
-                (path, json) -> objects.put(path.path(), new String(json, StandardCharsets.UTF_8)));
+                MAPS, stream(page), (path, json) -> objects.put(path.path(), new String(json, StandardCharsets.UTF_8)));
         return objects;
     }
 
@@ -46,9 +48,34 @@ class ObjectPageTest {
     @Test
     void readsTheHeadWhereverItStands() throws IOException {
         String page = """
-                {"items":[{"metadata":{"resourceVersion":"1"}}],"metadata":{"continue":"next","resourceVersion":"9"}}""";
+                {"items":[{"metadata":{"name":"a"}}],"metadata":{"continue":"next","resourceVersion":"9"}}""";
 
-        assertThat(ObjectPage.head(page.getBytes(StandardCharsets.UTF_8))).isEqualTo(new ObjectPage.Head("9", "next"));
+        assertThat(ObjectPage.cut(MAPS, stream(page), (path, json) -> {})).isEqualTo(new ObjectPage.Head("9", "next"));
+    }
+
+    private static InputStream stream(String page) {
+        return new ByteArrayInputStream(page.getBytes(StandardCharsets.UTF_8));
+    }
+
+    @Test
+    void copiesObjectsOfAnySizeExactly() throws IOException {
+        List<String> objects = IntStream.range(0, 60)
+                .mapToObj(i -> "{\"kind\":\"ConfigMap\",\"metadata\":{\"name\":\"m%d\"},\"data\":{\"a\":\"%s\"}}"
+                        .formatted(i, "€x".repeat(i * i * i % 30_011)))
+                .toList();
+
+        assertThat(cut("{\"items\":[\n " + String.join(" ,\n", objects) + "]}\n")
+                        .values())
+                .containsExactlyElementsOf(objects);
+    }
+
+    @Test
+    void rejectsEveryTruncatedPage() {
+        String page = "{\"metadata\":{\"resourceVersion\":\"7\"},\"items\":[{\"metadata\":{\"name\":\"a\"}}]}";
+        for (int length = 0; length < page.length(); length++) {
+            String truncated = page.substring(0, length);
+            assertThatThrownBy(() -> cut(truncated), "%s", truncated).isInstanceOf(IOException.class);
+        }
     }
 
     @Test

@@ -123,6 +123,38 @@ class RestorationTest {
         cluster.awaitQuiet();
     }
 
+    @Test
+    void restoresPodsWithMatchLabelKeysAndSkipsMirrorPods(TestCluster cluster, KubernetesClient client) {
+        cluster.apply("""
+                apiVersion: v1
+                kind: Pod
+                metadata: {name: spread, labels: {hash: one}}
+                spec:
+                  containers: [{name: web, image: nginx}]
+                  topologySpreadConstraints:
+                  - {maxSkew: 1, topologyKey: zone, whenUnsatisfiable: ScheduleAnyway, labelSelector: {}, matchLabelKeys: [hash]}
+                """);
+        MemoryRun run = capture(client, Backups.namespace(cluster.namespace()));
+        run.add("objects/core/v1/pods/" + cluster.namespace() + "/static", """
+                {"apiVersion":"v1","kind":"Pod","metadata":{"name":"static","annotations":{"kubernetes.io/config.mirror":"a"}},
+                 "spec":{"nodeName":"first","containers":[{"name":"etcd","image":"etcd"}]}}""".getBytes(StandardCharsets.UTF_8));
+
+        Restore.Status status = new Restoration(client, api)
+                .restore(restore(ConflictPolicy.Skip, Map.of(cluster.namespace(), "spread"), false), run, any -> {});
+
+        assertThat(status.failed()).isZero();
+        assertThat(client.pods().inNamespace("spread").list().getItems())
+                .singleElement()
+                .satisfies(pod -> assertThat(pod.getSpec()
+                                .getTopologySpreadConstraints()
+                                .getFirst()
+                                .getLabelSelector()
+                                .getMatchExpressions())
+                        .hasSize(1));
+        assertThat(status.changes())
+                .anyMatch(change -> String.valueOf(change.detail()).contains("mirror pod"));
+    }
+
     private static void leave(TestCluster cluster, KubernetesClient client, String name) {
         Namespace namespace = client.namespaces().withName(name).get();
         client.resource(namespace).delete();

@@ -3,10 +3,12 @@ package io.davit.backup.verification;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.backup.Backups;
 import io.davit.backup.MemoryRun;
 import io.davit.backup.capture.Capture;
 import io.davit.backup.content.ObjectJson;
+import io.davit.backup.content.ObjectPath;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.KubernetesJson;
 import io.davit.operator.runtime.connection.Connections;
@@ -118,7 +120,7 @@ class VerifierTest {
     }
 
     @Test
-    void whatNoServerWouldTakeFailsTheRun() {
+    void invalidJsonFailsTheRunAndAnInvalidObjectIsNamed() {
         MemoryRun damaged = new MemoryRun();
         damaged.commit(run.run().facts());
         run.paths().filter(path -> path.contains("/shop")).forEach(path -> damaged.add(path, run.get(path)));
@@ -137,6 +139,92 @@ class VerifierTest {
 
         damaged.put("objects/core/v1/secrets/shop/half", run.get("objects/core/v1/serviceaccounts/shop/web"));
         assertThat(new Verifier().verify(damaged).message()).contains("deployments.apps/shop/web");
+    }
+
+    /** As Kubernetes stores them, in a dual-stack cluster with other ranges than the verifier's. */
+    private static final String OF_ANOTHER_CLUSTER = """
+            networking.k8s.io/v1/servicecidrs/kubernetes {"kind":"ServiceCIDR","spec":{"cidrs":["10.96.0.0/12","fd00:10:96::/112"]}}
+            core/v1/services/default/kubernetes {"kind":"Service","spec":{"clusterIP":"10.96.0.1","clusterIPs":["10.96.0.1"],
+             "ipFamilies":["IPv4"],"ipFamilyPolicy":"SingleStack","ports":[{"name":"https","port":443,"targetPort":6443}]}}
+            core/v1/services/shop/both {"kind":"Service","spec":{"type":"LoadBalancer","externalTrafficPolicy":"Local",
+             "clusterIP":"fd00:10:96::5","clusterIPs":["fd00:10:96::5","10.96.0.5"],"ipFamilies":["IPv6","IPv4"],
+             "ipFamilyPolicy":"RequireDualStack","healthCheckNodePort":20001,"ports":[{"port":80,"nodePort":20000}]}}
+            core/v1/services/shop/headless {"kind":"Service","spec":{"clusterIP":"None","clusterIPs":["None"],
+             "ipFamilies":["IPv6"],"ipFamilyPolicy":"SingleStack","selector":{"app":"web"}}}
+            core/v1/pods/kube-system/etcd-first {"kind":"Pod","metadata":{"annotations":{"kubernetes.io/config.mirror":"abc"},
+             "ownerReferences":[{"apiVersion":"v1","kind":"Node","name":"first","uid":"1","controller":true}]},
+             "spec":{"nodeName":"first","containers":[{"name":"etcd","image":"etcd"}]}}
+            core/v1/pods/shop/spread {"kind":"Pod","metadata":{"labels":{"app":"web","hash":"1"}},"spec":{
+             "containers":[{"name":"web","image":"nginx"}],
+             "topologySpreadConstraints":[{"maxSkew":1,"topologyKey":"zone","whenUnsatisfiable":"ScheduleAnyway",
+              "matchLabelKeys":["hash"],"labelSelector":{"matchExpressions":[{"key":"hash","operator":"In","values":["1"]}]}}],
+             "affinity":{"podAntiAffinity":{"preferredDuringSchedulingIgnoredDuringExecution":[{"weight":1,"podAffinityTerm":{
+              "topologyKey":"zone","mismatchLabelKeys":["hash"],"labelSelector":{"matchExpressions":[
+               {"key":"app","operator":"In","values":["web"]},{"key":"hash","operator":"NotIn","values":["1"]}]}}}]}}}}
+            apps/v1/deployments/shop/old {"kind":"Deployment","spec":{"selector":{"matchLabels":{"app":"web"}},"template":{
+             "metadata":{"creationTimestamp":null,"labels":{"app":"web"}},"spec":{"containers":[{"name":"web","image":"nginx"}]}}}}
+            """;
+
+    private static final String STRICTER_SCHEMA = """
+            apiextensions.k8s.io/v1/customresourcedefinitions/pools.example.org {"kind":"CustomResourceDefinition","spec":{
+             "group":"example.org","scope":"Namespaced","names":{"plural":"pools","kind":"Pool"},"versions":[{"name":"v1",
+              "served":true,"storage":true,"schema":{"openAPIV3Schema":{"type":"object",
+               "properties":{"size":{"type":"integer","minimum":1}}}}}]}}
+            example.org/v1/pools/shop/new {"kind":"Pool","size":1}
+            example.org/v1/pools/shop/old {"kind":"Pool","size":0}
+            example.org/v1/pools/shop/pruned {"kind":"Pool","size":1,"depth":2}
+            example.org/v1/ships/shop/lost {"kind":"Ship"}
+            """;
+
+    /** @param objects for each its path and its JSON, without what the path says */
+    private static MemoryRun runOf(String objects) {
+        MemoryRun made = new MemoryRun();
+        for (String object : objects.split("\n(?=[a-z])", -1)) {
+            String[] parts = object.split(" ", 2);
+            ObjectPath path = ObjectPath.parse(ObjectPath.ROOT + parts[0]).orElseThrow();
+            ObjectNode json = (ObjectNode) ObjectJson.readAny(parts[1]);
+            json.put("apiVersion", path.apiVersion()).withObject("/metadata").put("name", path.name());
+            made.add(path.path(), ObjectJson.write(json));
+        }
+        return made;
+    }
+
+    @Test
+    void ignoresWhatTheSourceClusterAddedAndItsNetwork() {
+        Verification verification = new Verifier().verify(runOf(OF_ANOTHER_CLUSTER));
+
+        assertThat(verification.unrestorableObjects()).isEmpty();
+        assertThat(verification.message()).isEqualTo("7 objects are restored as they were");
+    }
+
+    @Test
+    void namesUnrestorableObjectsAndKeepsTheRunUsable(@TempDir Path directory) {
+        MemoryRun objects = runOf(STRICTER_SCHEMA);
+        Verification verification = new Verifier().verify(objects);
+
+        assertThat(verification.passed()).isTrue();
+        assertThat(verification.unrestorable()).isEqualTo(3);
+        assertThat(verification.message())
+                .startsWith("2 of 5 objects are restored as they were; 3 cannot be recreated");
+        assertThat(verification.unrestorableObjects())
+                .map(each -> each.object() + ": " + each.cause())
+                .satisfiesExactly(
+                        old -> assertThat(old)
+                                .startsWith("pools.example.org/shop/old")
+                                .contains("greater than or equal to 1"),
+                        pruned -> assertThat(pruned)
+                                .isEqualTo("pools.example.org/shop/pruned: differs: depth (nothing, was 2)"),
+                        lost -> assertThat(lost).startsWith("ships.example.org/shop/lost: not verified"));
+
+        try (Repository repository =
+                Repository.open(new DirectoryPlace(directory), Key.of(Key.random()), InstantSource.system())) {
+            try (RunWriter writer = repository.begin(objects.id())) {
+                writer.commit(objects.run().facts());
+            }
+            repository.add(objects.id(), verification);
+            assertThat(repository.run(objects.id()).orElseThrow().verification())
+                    .contains(verification);
+        }
     }
 
     @Test

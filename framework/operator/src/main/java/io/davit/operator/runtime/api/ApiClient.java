@@ -10,6 +10,7 @@ import io.fabric8.kubernetes.api.model.PartialObjectMetadata;
 import io.fabric8.kubernetes.api.model.Preconditions;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.io.InputStream;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -266,6 +267,11 @@ public final class ApiClient {
     /** The same as bytes, for readers of their own. */
     public byte[] readBytes(String path, String accept) {
         return requests.read(path, accept);
+    }
+
+    /** The same as a stream, for responses that may not fit into memory. The caller closes it. */
+    public InputStream open(String path, String accept) {
+        return requests.stream(path, accept, Duration.ZERO);
     }
 
     /** Sends any request that changes something. */

@@ -1,0 +1,121 @@
+package io.davit.backup.content;
+
+import io.davit.backup.content.ObjectPage.Head;
+import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.runtime.discovery.ServerResource;
+import io.davit.repository.Spool;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+
+/**
+ * The objects of a list, streamed from the API server into a {@link Spool}. They can then be processed at any pace: neither a request timeout nor the
+ * expiry of a continue token applies any more.
+ */
+public final class SpooledList {
+
+    private static final int PAGE = 500;
+
+    /** For resources whose objects are often large: a page must arrive within the API server's request timeout. */
+    private static final int SHORT_PAGE = 100;
+
+    private static final Set<String> LARGE = Set.of("secrets", "configmaps", "customresourcedefinitions");
+
+    /** Small objects are spooled together, so that they compress well. */
+    private static final int BATCH = 256 << 10;
+
+    private final ServerResource resource;
+    private final List<Supplier<byte[]>> batches = new ArrayList<>();
+    private String revision = "";
+
+    private SpooledList(ServerResource resource) {
+        this.resource = resource;
+    }
+
+    /**
+     * Reads all pages.
+     *
+     * @param url turns the query parameters of a page into its URL
+     * @param version query parameters that select the revision; empty for the latest
+     * @throws KubernetesClientException if a page cannot be read
+     */
+    public static SpooledList read(
+            ApiClient api, ServerResource resource, UnaryOperator<String> url, String version, Spool spool) {
+        SpooledList list = new SpooledList(resource);
+        String limit = "limit=" + (LARGE.contains(resource.plural()) ? SHORT_PAGE : PAGE);
+        ByteArrayOutputStream batch = new ByteArrayOutputStream();
+        String query = version.isEmpty() ? limit : limit + "&" + version;
+        Head head;
+        do {
+            try (InputStream page = api.open(url.apply(query), "application/json")) {
+                head = ObjectPage.cut(resource, page, (path, json) -> {
+                    write(batch, path, json);
+                    if (batch.size() >= BATCH) {
+                        list.flush(batch, spool);
+                    }
+                });
+            } catch (IOException e) {
+                throw new KubernetesClientException(
+                        "the list of %s cannot be read: %s".formatted(ObjectPath.resource(resource), e.getMessage()),
+                        e);
+            }
+            query = limit + "&continue=" + URLEncoder.encode(head.next(), StandardCharsets.UTF_8);
+        } while (!head.next().isEmpty());
+        list.flush(batch, spool);
+        list.revision = head.revision();
+        return list;
+    }
+
+    private static void write(ByteArrayOutputStream batch, ObjectPath path, byte[] json) {
+        try (DataOutputStream out = new DataOutputStream(batch)) {
+            out.writeUTF(Objects.requireNonNullElse(path.namespace(), ""));
+            out.writeUTF(path.name());
+            out.writeInt(json.length);
+            out.write(json);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private void flush(ByteArrayOutputStream batch, Spool spool) {
+        if (batch.size() > 0) {
+            batches.add(spool.add(batch.toByteArray()));
+            batch.reset();
+        }
+    }
+
+    /** The resource version of the list. */
+    public String revision() {
+        return revision;
+    }
+
+    /** Visits the objects in their order. The spool must still be open. */
+    public void forEach(ObjectPage.Visitor visitor) {
+        for (Supplier<byte[]> batch : batches) {
+            try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(batch.get()))) {
+                while (in.available() > 0) {
+                    String namespace = in.readUTF();
+                    ObjectPath path = ObjectPath.of(resource, namespace.isEmpty() ? null : namespace, in.readUTF());
+                    byte[] json = new byte[in.readInt()];
+                    in.readFully(json);
+                    visitor.visit(path, json);
+                }
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+    }
+}

@@ -1,0 +1,34 @@
+package io.davit.backup.restore;
+
+import io.davit.copies.BackupException;
+import io.davit.repository.Entry;
+import java.util.concurrent.Semaphore;
+import java.util.function.Supplier;
+
+/**
+ * Limits the total size of the objects that all restores and verifications of this process work on at once. While an object is parsed, sent and compared,
+ * it takes many times its size in the heap.
+ */
+final class InFlightBytes {
+
+    private static final int LIMIT = Math.clamp(Runtime.getRuntime().maxMemory() / 128, 1 << 20, 64 << 20);
+    private static final Semaphore FREE = new Semaphore(LIMIT, true);
+
+    private InFlightBytes() {}
+
+    /** Waits until there is capacity for the object. Calls must not be nested. */
+    static <T> T with(Entry object, Supplier<T> work) {
+        int size = Math.clamp(object.size(), 1, LIMIT);
+        try {
+            FREE.acquire(size);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new BackupException("Interrupted", "interrupted before " + object.path() + " was restored", e);
+        }
+        try {
+            return work.get();
+        } finally {
+            FREE.release(size);
+        }
+    }
+}

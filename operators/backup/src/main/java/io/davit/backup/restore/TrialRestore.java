@@ -1,0 +1,213 @@
+package io.davit.backup.restore;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.davit.backup.content.Differences;
+import io.davit.backup.content.ObjectJson;
+import io.davit.backup.content.ObjectPath;
+import io.davit.operator.runtime.api.ApiClient;
+import io.davit.repository.Entry;
+import io.davit.repository.RunReader;
+import io.davit.repository.Verification.Unrestorable;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Recreates the objects of a run in an empty API server, and compares each response with the backup.
+ *
+ * <p>The server stores only namespaces and the CRD of the current resource. All other objects are created as dry runs, which go through decoding, defaulting,
+ * admission and validation, so memory does not grow with the size of the run.
+ */
+public final class TrialRestore {
+
+    private static final String NAMESPACES = "namespaces";
+    private static final String CRDS = "customresourcedefinitions.apiextensions.k8s.io";
+    private static final String OWNERS = "ownerReferences";
+    private static final int AT_ONCE = 8;
+    private static final int WINDOW = 1_000;
+    private static final int TRIES = 3;
+    private static final int MAX_CAUSE = 400;
+
+    private final RunReader run;
+    private final ClusterObjects stored;
+    private final ClusterObjects dryRun;
+    private final Map<String, Item> crds = new HashMap<>();
+    private String resource = "";
+    private @Nullable ObjectPath installedCrd;
+
+    /** @param api of a server that nothing else uses */
+    public TrialRestore(ApiClient api, RunReader run) {
+        this.run = run;
+        this.stored = new ClusterObjects(api, false);
+        this.dryRun = new ClusterObjects(api, true);
+    }
+
+    private record Item(Entry entry, ObjectPath path) {
+        String resource() {
+            return path.resource();
+        }
+    }
+
+    /**
+     * Recreates all objects.
+     *
+     * @param skipped resources to leave out
+     * @param failures gets each object that is rejected or differs
+     * @throws KubernetesClientException if the server does not respond, which says nothing about the run
+     */
+    public void restore(Set<String> skipped, Consumer<Unrestorable> failures) {
+        prepare(failures);
+        try (Stream<Item> items = items()) {
+            items.filter(item -> !item.resource().equals(NAMESPACES) && !skipped.contains(item.resource()))
+                    .gather(Gatherers.windowFixed(WINDOW))
+                    .forEach(window -> window.stream()
+                            .collect(Collectors.groupingBy(Item::resource, LinkedHashMap::new, Collectors.toList()))
+                            .forEach((name, objects) -> {
+                                serve(name);
+                                objects.stream()
+                                        .gather(Gatherers.mapConcurrent(AT_ONCE, item -> check(dryRun, item)))
+                                        .flatMap(Optional::stream)
+                                        .forEach(failures);
+                            }));
+        }
+    }
+
+    /** Sorted by path, so the objects of a resource are adjacent. */
+    private Stream<Item> items() {
+        return run.entries()
+                .flatMap(entry -> ObjectPath.parse(entry.path()).map(path -> new Item(entry, path)).stream());
+    }
+
+    /** Finds the CRDs, and creates all namespaces that objects need. */
+    private void prepare(Consumer<Unrestorable> failures) {
+        Set<String> needed = new HashSet<>();
+        Set<String> created = new HashSet<>();
+        try (Stream<Item> items = items()) {
+            items.forEach(item -> {
+                if (item.path().namespace() != null) {
+                    needed.add(item.path().namespace());
+                } else if (item.resource().equals(CRDS)) {
+                    crds.put(item.path().name(), item);
+                } else if (item.resource().equals(NAMESPACES)) {
+                    check(stored, item)
+                            .ifPresentOrElse(
+                                    failures, () -> created.add(item.path().name()));
+                }
+            });
+        }
+        needed.removeAll(created);
+        for (String name : needed) {
+            ObjectPath path = new ObjectPath("", "v1", NAMESPACES, null, name);
+            if (stored.get(path).isEmpty()) {
+                stored.create(path, Plan.namespace(name));
+            }
+        }
+    }
+
+    /** Replaces the CRD of the previous resource with that of the next: each takes memory for its schemas. */
+    private void serve(String next) {
+        if (next.equals(resource)) {
+            return;
+        }
+        resource = next;
+        ObjectPath previous = installedCrd;
+        installedCrd = null;
+        if (previous != null) {
+            stored.get(previous).ifPresent(crd -> stored.delete(previous, ClusterObjects.uid(crd), "Background"));
+        }
+        Item crd = crds.get(next);
+        if (crd != null) {
+            // A failure is reported when the CRD itself has its turn.
+            check(stored, crd);
+            stored.awaitEstablished(crd.path());
+            installedCrd = crd.path();
+        }
+    }
+
+    private Optional<Unrestorable> check(ClusterObjects server, Item item) {
+        return InFlightBytes.with(item.entry(), () -> cause(server, item))
+                .map(cause -> new Unrestorable(
+                        item.path().toString(),
+                        cause.length() > MAX_CAUSE ? cause.substring(0, MAX_CAUSE) + "…" : cause));
+    }
+
+    private Optional<String> cause(ClusterObjects server, Item item) {
+        ObjectNode wanted =
+                normalized(item.resource(), ObjectJson.read(item.entry().path(), run.read(item.entry())));
+        ObjectPath path = item.path();
+        if (ClusterOwned.isDefaultServiceCidr(path)) {
+            // This server has one of that name, with immutable ranges of its own.
+            path = path.named("source");
+            wanted.withObject("/metadata").put("name", path.name());
+        }
+        for (int attempt = 1; ; attempt++) {
+            try {
+                ObjectNode created = normalized(item.resource(), write(server, path, wanted));
+                List<String> lost =
+                        Differences.lost(wanted, created, item.resource().equals("secrets"));
+                return lost.isEmpty() ? Optional.empty() : Optional.of("differs: " + String.join(", ", lost));
+            } catch (KubernetesClientException e) {
+                boolean unanswered = e.getCode() < 400 || e.getCode() == 429 || e.getCode() == 504;
+                if (!unanswered) {
+                    return Optional.of(
+                            e.getCode() == ClusterObjects.NOT_FOUND ? notServed(item) : String.valueOf(e.getMessage()));
+                }
+                if (attempt == TRIES) {
+                    throw e;
+                }
+                ClusterObjects.pause(100L * attempt);
+            }
+        }
+    }
+
+    private String notServed(Item item) {
+        return crds.containsKey(item.resource())
+                ? "its CRD cannot be restored"
+                : "not verified: the run has no CRD %s, and the verifier has no such built-in resource in %s"
+                        .formatted(item.resource(), item.path().apiVersion());
+    }
+
+    /** A new server has some objects of its own, such as the default roles. */
+    private static ObjectNode write(ClusterObjects server, ObjectPath path, ObjectNode wanted) {
+        try {
+            return server.create(path, wanted);
+        } catch (KubernetesClientException e) {
+            if (e.getCode() != ClusterObjects.CONFLICT) {
+                throw e;
+            }
+            ObjectNode body = wanted.deepCopy();
+            ObjectWriter.keep(path, server.get(path).orElseThrow(() -> e), body);
+            return server.replace(path, body);
+        }
+    }
+
+    /** Removes what a cluster sets itself, and what depends on the network of the source cluster. */
+    private static ObjectNode normalized(String resource, ObjectNode object) {
+        JsonNode owners = object.path("metadata").path(OWNERS);
+        OwnFields.removeCommon(object);
+        OwnFields.removeSpecial(resource, object);
+        object.remove(OwnFields.STATUS);
+        if (owners.isArray()) {
+            object.withObject("/metadata").set(OWNERS, owners);
+        }
+        if (object.path("spec") instanceof ObjectNode spec) {
+            if (resource.equals(CRDS)) {
+                spec.remove("conversion");
+            } else if (resource.equals("services")) {
+                spec.remove(List.of("ipFamilies", "ipFamilyPolicy"));
+            }
+        }
+        return object;
+    }
+}

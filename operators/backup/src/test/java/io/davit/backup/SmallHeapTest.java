@@ -1,0 +1,109 @@
+package io.davit.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.davit.crds.backup.Restore;
+import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.runtime.api.KubernetesJson;
+import io.davit.operator.runtime.connection.Connections;
+import io.davit.repository.DirectoryPlace;
+import io.davit.repository.Key;
+import io.davit.repository.Repository;
+import io.davit.repository.RunId;
+import io.davit.repository.RunReader;
+import io.davit.repository.RunWriter;
+import io.fabric8.kubernetes.api.model.SecretBuilder;
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.ConfigBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.Random;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Backs up, verifies and compares more Secrets than fit into the heap of the JVM that does it. */
+@Tag("e2e")
+final class SmallHeapTest {
+
+    private static final int SECRETS = 120;
+
+    @Test
+    void handlesMoreSecretsThanFitIntoTheHeap(@TempDir Path directory) throws Exception {
+        try (TestServer server = new TestServer()) {
+            Random random = new Random(1);
+            byte[] value = new byte[1_000_000];
+            for (int i = 0; i < SECRETS; i++) {
+                random.nextBytes(value);
+                server.admin()
+                        .resource(new SecretBuilder()
+                                .withNewMetadata()
+                                .withName("release-" + i)
+                                .endMetadata()
+                                .addToData("release", Base64.getEncoder().encodeToString(value))
+                                .build())
+                        .create();
+            }
+            Path log = directory.resolve("log");
+            Process process = new ProcessBuilder(
+                            ProcessHandle.current().info().command().orElseThrow(),
+                            "-Xmx144m",
+                            "-XX:+UseSerialGC",
+                            "-XX:+ExitOnOutOfMemoryError",
+                            "-cp",
+                            System.getProperty("java.class.path"),
+                            Operator.class.getName(),
+                            server.config("admin").getMasterUrl(),
+                            directory.resolve("repository").toString())
+                    .redirectErrorStream(true)
+                    .redirectOutput(log.toFile())
+                    .start();
+            try {
+                assertThat(process.waitFor(5, TimeUnit.MINUTES)).isTrue();
+            } finally {
+                process.destroyForcibly();
+            }
+            assertThat(Files.readString(log))
+                    .containsPattern("(?m)^12[0-9] objects are restored as they were$")
+                    .contains("restored 0 of 12");
+        }
+    }
+
+    /** The process with the small heap. */
+    static final class Operator {
+
+        private Operator() {}
+
+        static void main(String... arguments) {
+            KubernetesJson json = new KubernetesJson();
+            Config config = new ConfigBuilder(Config.empty())
+                    .withMasterUrl(arguments[0])
+                    .withTrustCerts(true)
+                    .withOauthToken("admin")
+                    .build();
+            RunId id = new RunId("default/nightly", "first");
+            try (KubernetesClient client = Connections.to(config, json).build();
+                    Repository repository = Repository.open(
+                            new DirectoryPlace(Path.of(arguments[1])), Key.of(Key.random()), Clock.systemUTC())) {
+                Copier copier = new ClusterCopier(
+                        client, new ApiClient(client, json, Duration.ofMinutes(1)), Clock.systemUTC());
+                try (RunWriter writer = repository.begin(id)) {
+                    writer.commit(copier.capture(Backups.of(Backups.namespace("default")), writer, _ -> {})
+                            .facts());
+                }
+                try (RunReader reader = repository.read(id)) {
+                    System.out.println(copier.verify(reader).message());
+                    Restore restore =
+                            json.serialization().unmarshal("{\"spec\": {\"backup\": \"nightly\"}}", Restore.class);
+                    System.out.println(copier.restore(restore, reader, _ -> {}).progress());
+                }
+            }
+            System.exit(0);
+        }
+    }
+}
