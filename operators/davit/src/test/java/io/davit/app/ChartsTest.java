@@ -7,12 +7,21 @@ import io.davit.app.client.Access;
 import io.davit.app.client.Api;
 import io.davit.node.Nodes;
 import io.davit.scheduler.autoscaler.ScaleDownTimes;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.rbac.ClusterRole;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -35,6 +45,11 @@ class ChartsTest {
     private static final String OPERATORS = "../../charts/operators";
     private static final String CONTROL_PLANE = "../../charts/control-plane";
     private static final Path GOLDEN = Path.of("src/test/resources/charts");
+
+    private static final String SCHEDULES = " --set backup.backupLocation.spec.directory.path=objects"
+            + ",backup.schedules.nightly.schedule=@daily,backup.schedules.nightly.source=strict"
+            + ",etcd-snapshot.backupLocation.spec.directory.path=etcd,etcd-snapshot.schedules.main.schedule=@hourly"
+            + ",etcd-snapshot.schedules.main.etcd.endpoints={https://127.0.0.1:1}";
 
     @TempDir
     static Path temp;
@@ -97,6 +112,76 @@ class ChartsTest {
     }
 
     @Test
+    void globalValuesReachEveryPod() throws Exception {
+        String values =
+                " --set global.imagePullSecrets={pull},global.priorityClassName=high,global.commonLabels.team=ops";
+
+        for (String chart : List.of(OPERATORS, CONTROL_PLANE)) {
+            List<HasMetadata> objects = manifests(helm("template davit " + chart + values));
+            assertThat(objects)
+                    .allSatisfy(object ->
+                            assertThat(object.getMetadata().getLabels()).containsEntry("team", "ops"));
+            assertThat(objects.stream().flatMap(ChartsTest::podTemplate))
+                    .isNotEmpty()
+                    .allSatisfy(pod -> {
+                        assertThat(pod.getMetadata().getLabels()).containsEntry("team", "ops");
+                        assertThat(pod.getSpec().getImagePullSecrets())
+                                .containsExactly(new LocalObjectReference("pull"));
+                        assertThat(pod.getSpec().getPriorityClassName()).isEqualTo("high");
+                    });
+        }
+    }
+
+    @Test
+    void builtInRolesMayWriteOnlyWhatAnAdmissionPolicyMakesSafe() throws Exception {
+        List<String> writable = new ArrayList<>();
+        for (HasMetadata object : manifests(helm("template davit " + OPERATORS))) {
+            if (object instanceof ClusterRole role
+                    && role.getMetadata().getName().contains("aggregate-to-")) {
+                role.getRules().stream()
+                        .filter(rule -> !List.of("get", "list", "watch").containsAll(rule.getVerbs()))
+                        .forEach(rule -> writable.add(role.getMetadata().getName() + " " + rule.getResources()));
+            }
+        }
+
+        assertThat(writable)
+                .containsExactly(
+                        "strict-davit-backup-aggregate-to-admin [backupruns]",
+                        "strict-davit-backup-aggregate-to-admin [backups]",
+                        "strict-davit-backup-aggregate-to-admin [restores]");
+    }
+
+    /** Argo CD would delete and recreate a hook with each sync. */
+    @Test
+    void renderedSchedulesAreNotHooks() throws Exception {
+        assertThat(helm("template davit " + OPERATORS + SCHEDULES))
+                .contains("\nkind: Backup\n", "\nkind: EtcdSnapshotSchedule\n", "locationRef:\n    name: etcd\n")
+                .doesNotContain("helm.sh/hook");
+        assertThatThrownBy(() -> helm("template davit " + OPERATORS + SCHEDULES + ",backup.watchNamespaces={shop}"))
+                .hasMessageContaining("add strict to watchNamespaces");
+    }
+
+    private static List<HasMetadata> manifests(String text) {
+        return client.load(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)))
+                .items();
+    }
+
+    private static Stream<PodTemplateSpec> podTemplate(HasMetadata object) {
+        return switch (object) {
+            case Deployment deployment -> Stream.of(deployment.getSpec().getTemplate());
+            case StatefulSet set -> Stream.of(set.getSpec().getTemplate());
+            default -> Stream.empty();
+        };
+    }
+
+    private static GenericKubernetesResource nightly() {
+        return client.genericKubernetesResources("davit.io/v1", "Backup")
+                .inNamespace("strict")
+                .withName("nightly")
+                .get();
+    }
+
+    @Test
     void mistakesInValuesAreNamed() {
         assertThatThrownBy(() -> helm("template davit " + OPERATORS + " --set bakup.enabled=false"))
                 .hasMessageContaining("bakup");
@@ -108,15 +193,23 @@ class ChartsTest {
 
     @Test
     void theOperatorsInstallUpgradeAndLeaveOnlyWhatTheySay() throws Exception {
-        String notes = helm("install davit " + OPERATORS + " --wait --timeout 2m");
+        String notes = helm("install davit " + OPERATORS + SCHEDULES + " --wait --timeout 2m");
         assertThat(client.apps().deployments().inNamespace("strict").list().getItems())
                 .hasSize(5)
                 .allMatch(each ->
                         each.getSpec().getReplicas().equals(each.getStatus().getReadyReplicas()));
 
+        GenericKubernetesResource installed = nightly();
+        assertThat(installed.<String>get("spec", "locationRef", "name")).isEqualTo("default");
+
+        helm("upgrade davit " + OPERATORS + SCHEDULES);
+        helm("upgrade davit " + OPERATORS + SCHEDULES + ",backup.schedules.nightly.retention=9");
         helm("upgrade davit " + OPERATORS + " --set backup.enabled=false");
         helm("uninstall davit --wait");
 
+        assertThat(nightly().getMetadata().getUid())
+                .isEqualTo(installed.getMetadata().getUid());
+        assertThat(nightly().<Integer>get("spec", "retention")).isEqualTo(9);
         assertThat(client.apiextensions()
                         .v1()
                         .customResourceDefinitions()
