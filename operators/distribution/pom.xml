@@ -14,7 +14,6 @@
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
-    <maven.install.skip>true</maven.install.skip>
     <!-- The images to make. -->
     <davit.images>davit,davit-admission-webhooks,davit-backup,davit-etcd-snapshot,davit-hpa</davit.images>
     <!-- Where to push them, such as registry.example.com/davit; empty saves them as files. -->
