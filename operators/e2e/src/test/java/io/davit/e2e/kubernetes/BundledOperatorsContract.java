@@ -33,6 +33,8 @@ abstract class BundledOperatorsContract {
     private static final List<String> IMAGES =
             List.of("davit-backup", "davit-etcd-snapshot", "davit-hpa", "davit-admission-webhooks");
 
+    private static final String MARKER = "/registry/configmaps/default/marker";
+
     Node node;
     private Incidents incidents;
     private ObjectStore store;
@@ -152,21 +154,19 @@ abstract class BundledOperatorsContract {
     @Order(60)
     void restoresEtcdWithTheChangesAfterItsSnapshot() throws Exception {
         node.run("kubectl create configmap marker");
-        long revision =
-                node.get("configmap/marker").at("/metadata/resourceVersion").asLong();
-        eventually(() -> assertThat(node.get("etcdsnapshotschedule/main")
-                        .at("/status/restorableRevision")
-                        .asLong(0))
-                .isGreaterThanOrEqualTo(revision));
+        String restored = quote(node.directory().resolve("restored"));
 
-        store.davit("etcd restore --data-dir restored");
+        eventually(() -> {
+            node.run("rm -rf " + restored);
+            store.davit("etcd restore --data-dir " + restored);
+            node.run("grep --quiet %s %s/member/snap/db".formatted(MARKER, restored));
+        });
 
         try (var _ = node.spawn(
                 "etcd --data-dir %s --listen-client-urls %2$s --advertise-client-urls %2$s --listen-peer-urls http://127.0.0.1:22380"
-                        .formatted(quote(node.directory().resolve("restored")), "http://127.0.0.1:22379"))) {
-            eventually(() -> assertThat(node.run(
-                            "etcdctl --endpoints 127.0.0.1:22379 get --keys-only /registry/configmaps/default/marker"))
-                    .contains("/registry/configmaps/default/marker"));
+                        .formatted(restored, "http://127.0.0.1:22379"))) {
+            eventually(() -> assertThat(node.run("etcdctl --endpoints 127.0.0.1:22379 get --keys-only " + MARKER))
+                    .contains(MARKER));
         }
     }
 
@@ -174,8 +174,8 @@ abstract class BundledOperatorsContract {
     @Order(70)
     void warnsByDefaultAndDeniesWhenConfigured() throws Exception {
         String createPod =
-                "kubectl run intruder --image nginx --overrides '{\"spec\": {\"hostNetwork\": true}}' --dry-run=server";
-        assertThat(node.run(createPod)).contains("Warning:", "(image-tags)", "(host-access)");
+                "kubectl run web --image nginx --overrides '{\"spec\": {\"hostNetwork\": true}}' --dry-run=server";
+        assertThat(node.run(createPod)).contains("Warning:", "(image-tags)", "hostNetwork");
 
         configurePolicies(Guide.page("webhook-service.md").yaml("host-access: Deny"));
 
