@@ -36,6 +36,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -43,6 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Ways in which policy engines have locked clusters, each with {@code failurePolicy: Fail}. {@code -Ddavit.test.kubeconfig} replays them against that
  * cluster, whose API server has to reach this machine as {@code -Ddavit.webhook.host}.
  */
+@Tag("e2e")
 class BrokenClustersTest {
 
     private static final String GIVEN = System.getProperty("davit.test.kubeconfig", "");

@@ -27,6 +27,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
@@ -38,6 +39,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** What the service does beyond the ready-made policies, asked by an API server. */
 @TestInstance(Lifecycle.PER_CLASS)
+@Tag("e2e")
 class ServiceTest {
 
     private static final String SIDECARS = """

@@ -14,9 +14,11 @@ import java.util.stream.Collectors;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Clients that ask and then don't read cost little, and the others go on. */
+@Tag("e2e")
 class StoppedClientsTest {
 
     private static final String MAPS = "/api/v1/namespaces/default/configmaps";

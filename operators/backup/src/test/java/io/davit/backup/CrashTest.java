@@ -52,11 +52,13 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.node.JsonNodeFactory;
 
 /** Ends the operator again and again, at any request to the cluster or to the repository, and looks for what that has spoilt. */
+@Tag("e2e")
 class CrashTest {
 
     private static final int CRASHES = Integer.getInteger("davit.backup.crashes", 10);

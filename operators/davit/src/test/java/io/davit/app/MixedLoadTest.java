@@ -30,6 +30,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -38,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
  * stays bounded, and nobody waits for long. It takes seconds; {@code -Ddavit.load.minutes=60} makes it an hour, with a kill every ten minutes and pauses that
  * leave the machine time for others.
  */
+@Tag("e2e")
 class MixedLoadTest {
 
     private static final String MAPS = "/api/v1/namespaces/default/configmaps";

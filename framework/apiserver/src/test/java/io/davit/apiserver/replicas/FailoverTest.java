@@ -17,6 +17,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  *
  * <p>{@code -Ddavit.failover=long} makes it 64 writers and 1,000 watchers for 5 minutes.
  */
+@Tag("e2e")
 class FailoverTest {
 
     private static final boolean LONG = "long".equals(System.getProperty("davit.failover"));

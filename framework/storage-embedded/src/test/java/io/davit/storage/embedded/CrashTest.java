@@ -21,6 +21,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  * <p>By default 100 times. {@code -Ddavit.crash.kills=10000} does it on demand, {@code -Ddavit.crash.seed=N} repeats the moments of a run whose seed
  * is in the failure's message; {@code -Ddavit.crash.lanes=N} sets how many stores are tortured at the same time.
  */
+@Tag("e2e")
 class CrashTest {
 
     private static final int KILLS = Integer.getInteger("davit.crash.kills", 100);

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.TestExecutionResult.Status;
@@ -27,6 +28,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.context.bean.override.convention.TestBean;
 
 /** Runs tests that fail, and reads what they say. */
+@Tag("e2e")
 class BrokenOperatorsTest {
 
     static final String ORDER = "apiVersion: shop.davit.test/v1\nkind: Order\nmetadata: {name: tea}\nspec: {item: tea}";

@@ -16,11 +16,13 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Two replicas behind a Service, of which the last to stop has the API server ask no more. */
 @Timeout(60)
+@Tag("e2e")
 class ReplicasTest {
 
     private static final ApiServer SERVER = new ApiServer();

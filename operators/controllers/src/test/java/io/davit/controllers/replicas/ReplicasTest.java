@@ -18,11 +18,13 @@ import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Real processes that are killed, stopped and cut off while resources change. */
 @ExtendWith(DavitExtension.class)
+@Tag("e2e")
 class ReplicasTest {
 
     private static final long PATIENCE = 90_000_000_000L;

@@ -23,6 +23,7 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * <p>{@code -Ddavit.kills=200} kills them more often; {@code -Ddavit.seed=…} at the same writes again.
  */
 @ExtendWith(DavitExtension.class)
+@Tag("e2e")
 class KilledControllersTest {
 
     private static final int KILLS = Integer.getInteger("davit.kills", 5);
