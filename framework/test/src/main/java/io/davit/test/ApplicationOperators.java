@@ -23,6 +23,11 @@ record ApplicationOperators(
     }
 
     @Override
+    public int looks() {
+        return cluster.looks();
+    }
+
+    @Override
     public Optional<String> problem() {
         return operators.problem();
     }

@@ -35,8 +35,12 @@ final class ApplicationStart {
         String message = line(cause);
         String root = line(last(cause));
         return new IllegalStateException(
-                "the application of %s did not start: %s%s"
-                        .formatted(test.getSimpleName(), message, message.contains(root) ? "" : ": " + root),
+                "the application of %s did not start: %s%s%s"
+                        .formatted(
+                                test.getSimpleName(),
+                                message,
+                                message.contains(root) ? "" : ": " + root,
+                                TestWebhooks.remedy(message)),
                 isOfSpring(cause) ? null : cause);
     }
 

@@ -34,7 +34,7 @@ final class CleanUp {
         remove(made.stream()
                 .filter(place -> !place.isCustom() && !namespace.equals(place.namespace()))
                 .toList());
-        if (run.collectsGarbage()) {
+        if (run.collectsGarbage() && SharedCluster.get().awaitsDeletionOf(namespace)) {
             remove(List.of(new Place("v1", "Namespace", null, namespace)));
         } else {
             SharedCluster.get().discard(namespace);

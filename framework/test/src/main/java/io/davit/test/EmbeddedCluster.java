@@ -5,7 +5,6 @@ import io.davit.storage.Entry;
 import io.davit.storage.Store;
 import io.fabric8.kubernetes.client.Config;
 import java.time.Clock;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,8 +28,8 @@ final class EmbeddedCluster extends SharedCluster {
     private final RunningDavit davit;
     private final List<TestControllers.Running> controllers;
 
-    EmbeddedCluster(TestNodes nodes, Duration timeout) {
-        super(timeout);
+    EmbeddedCluster(TestSettings settings) {
+        super(settings);
         List<TestControllers> found = ServiceLoader.load(TestControllers.class).stream()
                 .map(ServiceLoader.Provider::get)
                 .toList();
@@ -40,7 +39,7 @@ final class EmbeddedCluster extends SharedCluster {
                 options -> options.withAuthorizer(usual -> new RecordingAuthorizer(usual, accounts))
                         .withAdmissionPlugins(STRICTER, List.of()));
         controllers = found.stream()
-                .map(each -> each.start(davit.config("admin"), nodes, clock, davit.signer()))
+                .map(each -> each.start(davit.config("admin"), settings.nodes(), clock, davit.signer()))
                 .toList();
         if (controllers.isEmpty()) {
             LOG.warn("No controllers are on the class path, so what an owner or a namespace leaves is not deleted."
@@ -70,8 +69,18 @@ final class EmbeddedCluster extends SharedCluster {
     }
 
     @Override
-    boolean callsWebhooks() {
+    boolean hasControllerManager() {
+        return false;
+    }
+
+    @Override
+    boolean awaitsDeletionOf(String namespace) {
         return true;
+    }
+
+    @Override
+    int looks() {
+        return RunningOperators.LOOKS;
     }
 
     @Override

@@ -5,7 +5,6 @@ import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.nio.file.Path;
-import java.time.Duration;
 
 /** The cluster of a kubeconfig's current context. It was there before and stays, without what tests brought. */
 final class GivenCluster extends SharedCluster {
@@ -17,8 +16,8 @@ final class GivenCluster extends SharedCluster {
     private final boolean runsPods;
 
     /** @throws IllegalStateException if the cluster does not answer */
-    GivenCluster(Path kubeconfig, Duration timeout) {
-        super(timeout);
+    GivenCluster(Path kubeconfig, TestSettings settings) {
+        super(settings);
         this.config = Config.fromKubeconfig(kubeconfig.toFile());
         try {
             this.runsPods = !client().nodes().list(ONE).getItems().isEmpty();

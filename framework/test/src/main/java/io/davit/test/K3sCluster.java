@@ -1,7 +1,6 @@
 package io.davit.test;
 
 import io.fabric8.kubernetes.client.Config;
-import java.time.Duration;
 import org.testcontainers.k3s.K3sContainer;
 import org.testcontainers.utility.DockerImageName;
 
@@ -11,17 +10,18 @@ final class K3sCluster extends SharedCluster {
     private final K3sContainer container;
     private final Config config;
 
-    private K3sCluster(K3sContainer container, Duration timeout) {
-        super(timeout);
+    private K3sCluster(K3sContainer container, TestSettings settings) {
+        super(settings);
         this.container = container;
         this.config = Config.fromKubeconfig(container.getKubeConfigYaml());
     }
 
     /** @param image such as {@code rancher/k3s:v1.35.1-k3s1} */
-    static K3sCluster start(String image, Duration timeout) {
+    static K3sCluster start(String image, TestSettings settings) {
         K3sContainer container = new K3sContainer(DockerImageName.parse(image));
+        container.withExtraHost(WebhookAddress.DOCKER_HOST.host(), "host-gateway");
         container.start();
-        return new K3sCluster(container, timeout);
+        return new K3sCluster(container, settings);
     }
 
     @Override

@@ -5,6 +5,9 @@ import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Namespaced;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.client.dsl.FieldValidateable.Validation;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
@@ -138,8 +141,21 @@ final class LiveCluster implements TestCluster {
     @Override
     public <T extends HasMetadata> T pretendReady(Class<T> kind, String name) {
         T object = await(kind, name);
-        if (run.runsPods() || (PretendedStatus.isOfPods(object) && hasNodes())) {
+        if (run.runsPods()) {
+            return awaitController(kind, object);
+        }
+        if (PretendedStatus.isOfPods(object) && hasNodes()) {
             return awaitReady(object);
+        }
+        if (PretendedStatus.isOfPods(object)
+                && !(object instanceof Pod)
+                && SharedCluster.get().hasControllerManager()) {
+            try (var _ = PretendedKubelet.start(objects, objects.tree(object))) {
+                return awaitController(kind, object);
+            }
+        }
+        if (object instanceof PersistentVolumeClaim && SharedCluster.get().hasControllerManager()) {
+            return awaitReady(object); // the volume controller would reset a pretended phase
         }
         awaitQuiet();
         Place place = place(kind, name);
@@ -157,6 +173,19 @@ final class LiveCluster implements TestCluster {
 
     private boolean hasNodes() {
         return !objects.client().nodes().list().getItems().isEmpty();
+    }
+
+    /** A Job is ready once it has started, but a pretended one is complete. */
+    private <T extends HasMetadata> T awaitController(Class<T> kind, T object) {
+        if (!(object instanceof Job)) {
+            return awaitReady(object);
+        }
+        Expectation complete =
+                Expectation.that(Job.class, job -> job.getStatus().getCompletionTime() != null, objects);
+        // The operators may delete a finished Job at once.
+        GenericKubernetesResource last = waits.until(
+                place(object), job -> job == null ? Optional.empty() : complete.unmet(job), "is not complete");
+        return last == null ? object : objects.typed(last, kind);
     }
 
     @Override

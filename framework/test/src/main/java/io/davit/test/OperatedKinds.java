@@ -19,11 +19,15 @@ import org.springframework.util.ClassUtils;
  *
  * @param own those that they reconcile or convert
  * @param others those that their methods make, name or check
+ * @param converted those that have a conversion webhook
  */
-record OperatedKinds(Set<Class<? extends HasMetadata>> own, Set<Class<? extends HasMetadata>> others) {
+record OperatedKinds(
+        Set<Class<? extends HasMetadata>> own,
+        Set<Class<? extends HasMetadata>> others,
+        Set<Class<? extends HasMetadata>> converted) {
 
     static OperatedKinds of(ConfigurableListableBeanFactory beans) {
-        OperatedKinds kinds = new OperatedKinds(new LinkedHashSet<>(), new LinkedHashSet<>());
+        OperatedKinds kinds = new OperatedKinds(new LinkedHashSet<>(), new LinkedHashSet<>(), new LinkedHashSet<>());
         for (String name : beans.getBeanDefinitionNames()) {
             Class<?> type = beans.getType(name, false);
             if (type != null) {
@@ -45,13 +49,18 @@ record OperatedKinds(Set<Class<? extends HasMetadata>> own, Set<Class<? extends 
                     .steps()
                     .forEach(step -> addTo(others, step.method().getParameterTypes()[0]));
         }
-        for (Class<?> serving : new Class<?>[] {Reconciler.class, Conversion.class}) {
-            if (serving.isAssignableFrom(bean)) {
-                Stream.ofNullable(GenericTypeResolver.resolveTypeArguments(bean, serving))
+        typeArguments(bean, Reconciler.class).forEach(kind -> addTo(own, kind));
+        typeArguments(bean, Conversion.class).forEach(kind -> {
+            addTo(own, kind);
+            addTo(converted, kind);
+        });
+    }
+
+    private static Stream<Class<?>> typeArguments(Class<?> bean, Class<?> implemented) {
+        return implemented.isAssignableFrom(bean)
+                ? Stream.ofNullable(GenericTypeResolver.resolveTypeArguments(bean, implemented))
                         .flatMap(Stream::of)
-                        .forEach(kind -> addTo(own, kind));
-            }
-        }
+                : Stream.empty();
     }
 
     private static void addTo(Set<Class<? extends HasMetadata>> kinds, Class<?> type) {

@@ -31,7 +31,8 @@ import org.springframework.boot.test.context.SpringBootTest;
  *
  * <p>The same tests run against a cluster that is there, with {@code -Ddavit.test.kubeconfig=<file>}, or against k3s in a container, with
  * {@code -Ddavit.test.k3s=<image>} and {@code org.testcontainers:testcontainers-k3s} on the class path; without Docker they are skipped. What a
- * test applied is removed at the end of its class.
+ * test applied is removed at the end of its class. The API server calls the application's webhooks there too:
+ * {@code -Ddavit.test.webhook-address=<host>[:<port>]} is where it reaches this JVM.
  */
 @Documented
 @Inherited

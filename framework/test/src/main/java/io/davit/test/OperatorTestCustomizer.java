@@ -33,17 +33,8 @@ record OperatorTestCustomizer(Class<?> home, List<Class<?>> operators) implement
         SharedCluster cluster = SharedCluster.get();
         NextProcess process = NextProcess.current();
         String namespace = TestNamespace.nameFor(home);
-        Map<String, Object> properties = new ConcurrentHashMap<>(Map.of(
-                NAMESPACES,
-                namespace,
-                "davit.operator.leader-election.enabled",
-                false,
-                "davit.webhook.enabled",
-                process == null && cluster.callsWebhooks(),
-                "davit.webhook.name",
-                namespace,
-                "davit.webhook.start-timeout",
-                cluster.timeout()));
+        Map<String, Object> properties =
+                new ConcurrentHashMap<>(Map.of(NAMESPACES, namespace, "davit.operator.leader-election.enabled", false));
         context.getEnvironment().getPropertySources().addFirst(new MapPropertySource("davit-test", properties));
         context.getEnvironment()
                 .getPropertySources()
@@ -63,6 +54,7 @@ record OperatorTestCustomizer(Class<?> home, List<Class<?>> operators) implement
         clock.setPrimary(true);
         beans.registerBeanDefinition("davitTestClock", clock);
         if (process != null) {
+            properties.put(TestWebhooks.ENABLED, false); // the context of the test class serves them
             // Spring Boot's own would have the next process set up logging anew in the middle of a run.
             context.getBeanFactory().registerSingleton("springBootLoggingLifecycle", new Object());
             process.classFiles().register(beans);
@@ -71,6 +63,9 @@ record OperatorTestCustomizer(Class<?> home, List<Class<?>> operators) implement
                     any -> process.surroundings().ifPresent(found -> properties.put(NAMESPACES, found.namespace())));
             return;
         }
+        TestWebhooks webhooks = new TestWebhooks(cluster, namespace, properties);
+        webhooks.configure();
+        context.addBeanFactoryPostProcessor(webhooks);
         beans.registerBeanDefinition(
                 "davitTestApplication", new RootBeanDefinition(MergedContextConfiguration.class, () -> configuration));
         registerRights(cluster, namespace, context.getBeanFactory(), beans);

@@ -161,6 +161,7 @@ final class PretendedStatus {
                 .map(type -> new PodConditionBuilder()
                         .withType(type)
                         .withStatus("True")
+                        .withLastTransitionTime(now())
                         .build())
                 .toList();
         List<ContainerStatus> containers = pod.getSpec().getContainers().stream()

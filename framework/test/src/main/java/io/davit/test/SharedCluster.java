@@ -12,19 +12,23 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The cluster that all operator tests of this JVM run against. It starts with the first of them. */
 abstract sealed class SharedCluster implements AutoCloseable permits EmbeddedCluster, GivenCluster, K3sCluster {
 
+    private static final Logger LOG = LoggerFactory.getLogger(SharedCluster.class);
+
     private static @Nullable SharedCluster running;
 
-    private final Duration timeout;
+    private final TestSettings settings;
     private final TestDefinitions definitions = new TestDefinitions();
     private final RightsReport rights = new RightsReport();
     private @Nullable KubernetesClient client;
 
-    SharedCluster(Duration timeout) {
-        this.timeout = timeout;
+    SharedCluster(TestSettings settings) {
+        this.settings = settings;
     }
 
     static synchronized SharedCluster get() {
@@ -37,12 +41,14 @@ abstract sealed class SharedCluster implements AutoCloseable permits EmbeddedClu
     }
 
     private static SharedCluster start(TestSettings settings) {
-        if (settings.kubeconfig() != null) {
-            return new GivenCluster(settings.kubeconfig(), settings.timeout());
+        if (settings.webhooks() == null) {
+            LOG.warn(
+                    "Admission and conversion webhooks are disabled, because {} is none", TestSettings.WEBHOOK_ADDRESS);
         }
-        return settings.k3s() == null
-                ? new EmbeddedCluster(settings.nodes(), settings.timeout())
-                : K3sCluster.start(settings.k3s(), settings.timeout());
+        if (settings.kubeconfig() != null) {
+            return new GivenCluster(settings.kubeconfig(), settings);
+        }
+        return settings.k3s() == null ? new EmbeddedCluster(settings) : K3sCluster.start(settings.k3s(), settings);
     }
 
     /** An administrator's client that knows no classes of custom resources, so that it reads these as they are. */
@@ -82,9 +88,14 @@ abstract sealed class SharedCluster implements AutoCloseable permits EmbeddedClu
     /** Whether controllers run pods here, so that nobody has to pretend. */
     abstract boolean runsPods();
 
-    /** Whether its API server reaches webhooks in this JVM. */
-    boolean callsWebhooks() {
-        return false;
+    /** Whether a controller manager outside this JVM runs: it creates pods and service accounts, and writes the status of workloads. */
+    boolean hasControllerManager() {
+        // Only its service account controller creates this one.
+        return client().serviceAccounts()
+                        .inNamespace("default")
+                        .withName("default")
+                        .get()
+                != null;
     }
 
     /** Whether objects go with their owners and namespaces. */
@@ -94,12 +105,24 @@ abstract sealed class SharedCluster implements AutoCloseable permits EmbeddedClu
 
     /** Whether the cluster itself has nothing to do, as far as it can tell. */
     boolean isQuiet() {
+        // A remote cluster cannot tell. The round trip gives watch events more time when it is slow.
+        client().namespaces().withName("default").get();
         return true;
+    }
+
+    /** How many times in a row the operators must be found idle: watch events of a remote cluster may still be in flight. */
+    int looks() {
+        return 4 * RunningOperators.LOOKS;
     }
 
     /** Changes with every write to the cluster; empty where that is not known without a request. */
     OptionalLong revision() {
         return OptionalLong.empty();
+    }
+
+    /** Whether the operators keep running until this namespace is gone. Kubernetes takes at least five seconds to delete one. */
+    boolean awaitsDeletionOf(String namespace) {
+        return new NamespaceContent(client(), namespace).mayNeedOperators();
     }
 
     /** Deletes a namespace whose operators are about to end, and does not wait for it. */
@@ -123,7 +146,11 @@ abstract sealed class SharedCluster implements AutoCloseable permits EmbeddedClu
 
     /** How long a test waits for something. */
     Duration timeout() {
-        return timeout;
+        return settings.timeout();
+    }
+
+    TestSettings settings() {
+        return settings;
     }
 
     @Override

@@ -63,7 +63,8 @@ public interface TestCluster {
 
     /**
      * Plays the controller that an API layer alone lacks: waits until the operators have made the object, and sets the status of a ready
-     * Deployment, a complete Job, a running Pod. In a cluster with controllers it waits for theirs.
+     * Deployment, a complete Job, a running Pod. In a cluster with controllers it waits for theirs; if that cluster has no
+     * nodes, it reports the pods of the workload as ready or succeeded meanwhile.
      */
     <T extends HasMetadata> T pretendReady(Class<T> kind, String name);
 

@@ -2,6 +2,7 @@ package io.davit.test;
 
 import io.davit.generator.crd.Definitions;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
+import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinitionVersion;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import java.util.Collection;
@@ -11,10 +12,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The definitions of custom resources that operator tests brought into their cluster. */
 final class TestDefinitions {
 
+    private static final Logger LOG = LoggerFactory.getLogger(TestDefinitions.class);
     private static final String MANAGER = "davit-test";
 
     private final Map<String, CustomResourceDefinition> installed = new HashMap<>();
@@ -71,13 +75,28 @@ final class TestDefinitions {
         return installed.values().stream().map(TestDefinitions::kind).toList();
     }
 
+    /** In the storage version, which is readable without a conversion webhook. */
     private static Place kind(CustomResourceDefinition definition) {
-        String version = definition.getSpec().getVersions().getFirst().getName();
+        String version = definition.getSpec().getVersions().stream()
+                .filter(CustomResourceDefinitionVersion::getStorage)
+                .findFirst()
+                .orElseThrow()
+                .getName();
         return new Place(
                 definition.getSpec().getGroup() + "/" + version,
                 definition.getSpec().getNames().getKind(),
                 null,
                 "");
+    }
+
+    /** Whether the cluster has a CRD of this name that no test installed. */
+    static boolean isForeign(String name, KubernetesClient client) {
+        CustomResourceDefinition present = client.apiextensions()
+                .v1()
+                .customResourceDefinitions()
+                .withName(name)
+                .get();
+        return present != null && !isOurs(present);
     }
 
     private static boolean isOurs(CustomResourceDefinition definition) {
@@ -96,10 +115,15 @@ final class TestDefinitions {
 
     /** Deletes the definitions that were not there before, except those that somebody uses by now. */
     synchronized void remove(KubernetesClient client) {
-        installed.values().stream()
-                .filter(definition -> made.contains(definition.getMetadata().getName()))
-                .filter(definition -> isUnused(kind(definition), client))
-                .forEach(definition -> client.resource(definition).delete());
+        installed.forEach((name, definition) -> {
+            if (made.contains(name) && isUnused(kind(definition), client)) {
+                client.resource(definition).delete();
+            } else if (definition.getSpec().getVersions().size() > 1 && !isForeign(name, client)) {
+                LOG.warn(
+                        "The CRD {} stays in the cluster. A conversion webhook that the tests registered for it has stopped",
+                        name);
+            }
+        });
         made.clear();
         installed.clear();
     }

@@ -3,8 +3,10 @@ package io.davit.test;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.DisposableBean;
@@ -77,6 +79,14 @@ final class TestNamespace implements SmartLifecycle, ApplicationListener<Context
                         .endMetadata()
                         .build())
                 .create();
+        SharedCluster cluster = SharedCluster.get();
+        if (cluster.hasControllerManager()) {
+            // Pods are rejected until it exists.
+            client.serviceAccounts()
+                    .inNamespace(name)
+                    .withName("default")
+                    .waitUntilCondition(Objects::nonNull, cluster.timeout().toMillis(), TimeUnit.MILLISECONDS);
+        }
     }
 
     @Override

@@ -17,8 +17,16 @@ import org.jspecify.annotations.Nullable;
  * @param nodes {@code davit.test.nodes}: how many nodes to simulate in this JVM, or a file that describes them, so that Deployments become
  *     available and Jobs complete
  * @param timeout {@code davit.test.timeout}: how long a test waits for something, such as {@code 30s}
+ * @param webhooks {@code davit.test.webhook-address}: where the API server reaches this JVM; null for {@code none}, which disables webhooks
  */
-record TestSettings(@Nullable Path kubeconfig, @Nullable String k3s, TestNodes nodes, Duration timeout) {
+record TestSettings(
+        @Nullable Path kubeconfig,
+        @Nullable String k3s,
+        TestNodes nodes,
+        Duration timeout,
+        @Nullable WebhookAddress webhooks) {
+
+    static final String WEBHOOK_ADDRESS = "davit.test.webhook-address";
 
     private static final String KUBECONFIG = "davit.test.kubeconfig";
     private static final String K3S = "davit.test.k3s";
@@ -58,7 +66,14 @@ record TestSettings(@Nullable Path kubeconfig, @Nullable String k3s, TestNodes n
         Duration timeout =
                 setting.apply(TIMEOUT).map(TestSettings::duration).orElse(Duration.ofSeconds(real ? 120 : 10));
         TestNodes nodes = setting.apply(NODES).map(TestSettings::nodes).orElse(TestNodes.NONE);
-        return new TestSettings(kubeconfig.orElse(null), k3s.orElse(null), nodes, timeout);
+        Optional<String> address = setting.apply(WEBHOOK_ADDRESS);
+        WebhookAddress usual = k3s.isPresent() ? WebhookAddress.DOCKER_HOST : WebhookAddress.LOOPBACK;
+        return new TestSettings(
+                kubeconfig.orElse(null),
+                k3s.orElse(null),
+                nodes,
+                timeout,
+                address.isPresent() ? webhooks(address.get().strip()) : usual);
     }
 
     private static Optional<String> setting(
@@ -66,8 +81,8 @@ record TestSettings(@Nullable Path kubeconfig, @Nullable String k3s, TestNodes n
             Function<String, @Nullable String> properties,
             Function<String, @Nullable String> environment) {
         return Optional.ofNullable(properties.apply(name))
-                .or(() -> Optional.ofNullable(
-                        environment.apply(name.replace('.', '_').toUpperCase(Locale.ROOT))))
+                .or(() -> Optional.ofNullable(environment.apply(
+                        name.replace('.', '_').replace('-', '_').toUpperCase(Locale.ROOT))))
                 .filter(value -> !value.isBlank());
     }
 
@@ -85,6 +100,14 @@ record TestSettings(@Nullable Path kubeconfig, @Nullable String k3s, TestNodes n
             return TestNodes.of(value.strip());
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException("%s is '%s': %s".formatted(NODES, value, e.getMessage()), e);
+        }
+    }
+
+    private static @Nullable WebhookAddress webhooks(String value) {
+        try {
+            return value.equals("none") ? null : WebhookAddress.parse(value);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException("%s is '%s': %s".formatted(WEBHOOK_ADDRESS, value, e.getMessage()), e);
         }
     }
 

@@ -14,6 +14,7 @@ import io.fabric8.kubernetes.client.http.Interceptor;
 import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import java.security.CodeSource;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,11 +22,19 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.util.ClassUtils;
 
 /** The rights of the operators that a test class runs, and what requests made of them. */
 final class TestedRights {
+
+    private static final Logger LOG = LoggerFactory.getLogger(TestedRights.class);
+
+    /** The API server checks these during admission; no request has them as its verb. */
+    private static final Set<String> CHECKED_IN_ADMISSION =
+            Set.of("bind", "escalate", "impersonate", "approve", "sign", "attest");
 
     private static final String WEBHOOKS = "io.davit.webhook.boot.WebhookAutoConfiguration";
 
@@ -54,6 +63,7 @@ final class TestedRights {
     private final List<Right> granted;
     private final Map<HeldRule, Right> held = new HashMap<>();
     private final AccountRequests requests;
+    private volatile boolean seesOnlyRequests;
 
     private TestedRights(String namespace, List<Class<?>> classes, FoundRights found) {
         this.namespace = namespace;
@@ -128,6 +138,7 @@ final class TestedRights {
      * @param decides whether nobody else says what was allowed
      */
     Interceptor observer(Class<?> test, String base, boolean decides) {
+        seesOnlyRequests = decides;
         Set<CodeSource> homes = Stream.concat(Stream.of(test), classes.stream())
                 .flatMap(type -> home(type).stream())
                 .collect(Collectors.toSet());
@@ -146,9 +157,20 @@ final class TestedRights {
 
     /** What no request has needed of the rights that were granted, one by one. */
     List<Right> unused() {
-        return requests.unused().stream()
+        Map<Boolean, List<Right>> byUnknown = requests.unused().stream()
                 .flatMap(each -> Stream.ofNullable(held.get(each.held())).map(right -> right.only(each.verbs())))
-                .toList();
+                .collect(Collectors.partitioningBy(right -> seesOnlyRequests && isCheckedInAdmission(right)));
+        List<Right> unknown = byUnknown.getOrDefault(true, List.of());
+        if (!unknown.isEmpty()) {
+            LOG.info(
+                    "This cluster does not report whether these permissions were needed, so they count as used: {}",
+                    unknown.stream().map(RightsReport::describe).toList());
+        }
+        return byUnknown.getOrDefault(false, List.of());
+    }
+
+    private static boolean isCheckedInAdmission(Right right) {
+        return right.resource().endsWith("/finalizers") || !Collections.disjoint(right.verbs(), CHECKED_IN_ADMISSION);
     }
 
     /** What requests took beside the rights that were granted. */

@@ -7,7 +7,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,7 +21,9 @@ class TestSettingsTest {
 
     @Test
     void runsInThisJvmByDefault() {
-        assertThat(of(Map.of())).isEqualTo(new TestSettings(null, null, TestNodes.NONE, Duration.ofSeconds(10)));
+        assertThat(of(Map.of()))
+                .isEqualTo(
+                        new TestSettings(null, null, TestNodes.NONE, Duration.ofSeconds(10), WebhookAddress.LOOPBACK));
     }
 
     @Test
@@ -27,7 +31,9 @@ class TestSettingsTest {
         Path kubeconfig = Files.writeString(directory.resolve("config"), "");
         TestSettings settings = TestSettings.from(
                 name -> null, Map.of("DAVIT_TEST_KUBECONFIG", kubeconfig.toString(), "DAVIT_TEST_TIMEOUT", "2m")::get);
-        assertThat(settings).isEqualTo(new TestSettings(kubeconfig, null, TestNodes.NONE, Duration.ofMinutes(2)));
+        assertThat(settings)
+                .isEqualTo(new TestSettings(
+                        kubeconfig, null, TestNodes.NONE, Duration.ofMinutes(2), WebhookAddress.LOOPBACK));
     }
 
     @Test
@@ -35,6 +41,23 @@ class TestSettingsTest {
         Path file = Files.writeString(directory.resolve("nodes.yaml"), "kind: Node");
         assertThat(of(Map.of("davit.test.nodes", "3")).nodes()).isEqualTo(new TestNodes(3, ""));
         assertThat(of(Map.of("davit.test.nodes", file.toString())).nodes()).isEqualTo(new TestNodes(0, "kind: Node"));
+    }
+
+    @Test
+    void readsTheWebhookAddress() {
+        assertThat(webhooks("host.docker.internal")).isEqualTo(new WebhookAddress("host.docker.internal", 0));
+        assertThat(webhooks("[fd00::5]:9443")).isEqualTo(new WebhookAddress("fd00::5", 9443));
+        assertThat(webhooks("none")).isNull();
+        assertThat(of(Map.of("davit.test.k3s", "rancher/k3s")).webhooks()).isEqualTo(WebhookAddress.DOCKER_HOST);
+        for (String invalid : List.of("https://example.com", "example.com/path", "example.com:70000", "a b", ":1")) {
+            assertThatThrownBy(() -> webhooks(invalid))
+                    .hasMessageStartingWith("davit.test.webhook-address is '%s': write a host", invalid);
+        }
+    }
+
+    private static @Nullable WebhookAddress webhooks(String value) {
+        return TestSettings.from(name -> null, Map.of("DAVIT_TEST_WEBHOOK_ADDRESS", value)::get)
+                .webhooks();
     }
 
     @Test

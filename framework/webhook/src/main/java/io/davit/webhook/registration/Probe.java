@@ -54,6 +54,11 @@ record Probe(String webhook, String namespace, String label) {
                 UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)).toString());
     }
 
+    /** A probe that an earlier entry does not match. */
+    Probe withNewLabel() {
+        return new Probe(webhook, namespace, UUID.randomUUID().toString());
+    }
+
     Entry entry() {
         return new Entry(
                 false,

@@ -77,6 +77,10 @@ public final class Registration {
             trial.run(bundle);
             configurations.write(entries, address, bundle);
             converted.write(bundle);
+            if (address instanceof Address.Beside) {
+                // Whoever started this process may send the first request at once.
+                trial.awaitPropagation(bundle);
+            }
             tried = true;
             return;
         }

@@ -1,6 +1,7 @@
 package io.davit.webhook.registration;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
 import java.util.List;
 
@@ -23,6 +24,19 @@ record Trial(KubernetesClient client, Configurations configurations, Probe probe
             }
         } finally {
             configurations.writeTrial(List.of());
+        }
+    }
+
+    /** Returns when the API server has loaded the entries written so far: it has, once it sends a probe whose entry was written after them. */
+    void awaitPropagation(String bundle) throws InterruptedException {
+        try {
+            new Trial(client, configurations, probe.withNewLabel(), address).run(bundle);
+        } catch (KubernetesClientException e) {
+            // The first trial has passed, so the entries themselves reject the probe's Lease.
+            if (e.getStatus() == null
+                    || !String.valueOf(e.getStatus().getMessage()).contains("webhook \"")) {
+                throw e;
+            }
         }
     }
 

@@ -1,0 +1,82 @@
+package io.davit.test;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+
+/**
+ * Configures the admission and conversion webhooks of a test class. They register by URL with a CA bundle before the first test, and unregister after
+ * the last.
+ *
+ * @param name of the webhook configurations
+ * @param properties override the application's
+ */
+record TestWebhooks(SharedCluster cluster, String name, Map<String, Object> properties)
+        implements BeanFactoryPostProcessor {
+
+    static final String ENABLED = "davit.webhook.enabled";
+
+    private static final Logger LOG = LoggerFactory.getLogger(TestWebhooks.class);
+
+    /** An API server that cannot reach this JVM by then never will. */
+    private static final Duration LONGEST_REGISTRATION = Duration.ofSeconds(30);
+
+    /** Call before the application's auto-configurations are evaluated. */
+    void configure() {
+        WebhookAddress address = cluster.settings().webhooks();
+        properties.put(ENABLED, address != null);
+        if (address == null) {
+            return;
+        }
+        properties.put("davit.webhook.name", name);
+        properties.put("davit.webhook.host", address.host());
+        if (address.port() != 0) {
+            properties.put("davit.webhook.port", address.port());
+        }
+        properties.put(
+                "davit.webhook.start-timeout", Collections.min(List.of(cluster.timeout(), LONGEST_REGISTRATION)));
+    }
+
+    /** A conversion webhook serves the whole cluster, so a CRD that the tests did not install keeps its own. */
+    @Override
+    public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {
+        if (!(cluster instanceof GivenCluster) || cluster.settings().webhooks() == null) {
+            return;
+        }
+        List<String> converted = OperatedKinds.of(beans).converted().stream()
+                .map(HasMetadata::getFullResourceName)
+                .distinct()
+                .toList();
+        List<String> foreign = converted.stream()
+                .filter(crd -> TestDefinitions.isForeign(crd, cluster.client()))
+                .toList();
+        if (foreign.isEmpty()) {
+            return;
+        }
+        if (foreign.size() < converted.size()) {
+            throw new IllegalStateException(
+                    ("the application converts the CRDs %s, but the cluster already has %s, which tests do not change;"
+                                    + " install all of them or none")
+                            .formatted(converted, foreign));
+        }
+        properties.put("davit.webhook.conversions", false);
+        LOG.warn(
+                "The application's conversion webhook is not tested: the cluster already has the CRDs {}, and tests do not change"
+                        + " their spec.conversion",
+                foreign);
+    }
+
+    /** The remedy to append if this startup failure is a failed webhook registration; otherwise empty. */
+    static String remedy(String failure) {
+        return failure.startsWith("the webhooks are not registered")
+                ? ". Set -D%s to the address at which the API server reaches this JVM, or to none to test without webhooks"
+                        .formatted(TestSettings.WEBHOOK_ADDRESS)
+                : "";
+    }
+}
