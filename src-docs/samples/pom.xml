@@ -62,4 +62,84 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <profiles>
+    <!-- Runs the tests once more against a Kubernetes control plane. -->
+    <profile>
+      <id>e2e</id>
+      <properties>
+        <control-plane.script>${project.basedir}/../../operators/e2e/src/test/sh/control-plane</control-plane.script>
+        <control-plane.directory>${project.build.directory}/control-plane</control-plane.directory>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <configuration>
+              <skip>${skipTests}</skip>
+            </configuration>
+            <executions>
+              <execution>
+                <id>start-control-plane</id>
+                <phase>pre-integration-test</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>${control-plane.script}</executable>
+                  <arguments>
+                    <argument>up</argument>
+                    <argument>${control-plane.directory}</argument>
+                    <!-- as on the embedded cluster -->
+                    <argument>--enable-admission-plugins=OwnerReferencesPermissionEnforcement</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+              <execution>
+                <id>stop-control-plane</id>
+                <phase>post-integration-test</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>${control-plane.script}</executable>
+                  <arguments>
+                    <argument>down</argument>
+                    <argument>${control-plane.directory}</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>on-kubernetes</id>
+                <goals>
+                  <goal>integration-test</goal>
+                  <goal>verify</goal>
+                </goals>
+                <configuration>
+                  <includes>
+                    <include>**/*Test.java</include>
+                  </includes>
+                  <!-- Each fault needs a new application context there. This also overrides -Dgroups. -->
+                  <groups>!explore-faults</groups>
+                  <classesDirectory>${project.build.outputDirectory}</classesDirectory>
+                  <argLine>${tests.jit} -XX:+UseSerialGC -Xms512m -XX:MetaspaceSize=256m --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
+                  <systemPropertyVariables>
+                    <davit.test.kubeconfig>${control-plane.directory}/kubeconfig</davit.test.kubeconfig>
+                    <davit.test.timeout>60s</davit.test.timeout>
+                  </systemPropertyVariables>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -5,6 +5,7 @@ import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestTemplate;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Execution;
@@ -25,12 +26,13 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * that the test provides, which stand for the world outside. Each run begins in a new namespace. Names and values that differ between two runs
  * without a fault are left to chance: only their number counts, and that equal ones stay equal. Times, uids, versions and Events do not count.
  *
- * <p>The first fault that makes a difference ends the exploration.
+ * <p>The first fault that makes a difference ends the exploration. These tests have the JUnit tag {@code explore-faults}.
  */
 @Documented
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.RUNTIME)
 @TestTemplate
+@Tag("explore-faults")
 @ExtendWith(FaultExtension.class)
 @Execution(ExecutionMode.SAME_THREAD)
 public @interface ExploreFaults {
