@@ -13,7 +13,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
  * A test of an {@link OperatorTest} that runs again and again, each time with another fault: the operators die before or after one of their
- * writes, a write meets a conflict, its answer is lost, a watch is late, or ends.
+ * writes, a write meets a conflict, its answer is lost, a watch is late, or ends. {@link #include} adds further faults.
  *
  * <pre>{@code
  * @ExploreFaults
@@ -39,4 +39,10 @@ public @interface ExploreFaults {
 
     /** The faults to try, as failures name them; by default all. */
     String[] value() default {};
+
+    /** Further kinds of faults to try. The test fails if one of them cannot happen in it. */
+    OptionalFault[] include() default {};
+
+    /** Whether to try the faults at the operators' writes. With {@code false}, only the included and the named faults are tried. */
+    boolean atWrites() default true;
 }

@@ -7,10 +7,12 @@ import io.davit.test.fault.PlannedFault;
 import io.davit.test.fault.Write;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.opentest4j.TestAbortedException;
 
@@ -30,7 +32,12 @@ final class FaultExploration {
 
     private static final String SEED = "davit.faults.seed";
 
+    private static final String ONLY = "davit.faults.only";
+
     private final List<String> chosen;
+    private final List<OptionalFault> included;
+    private final List<OptionalFault> only;
+    private final boolean triesWrites;
     private final Deque<PlannedFault> faults = new ArrayDeque<>();
     private @Nullable Usual first;
     private @Nullable ExpectedEnding expected;
@@ -39,19 +46,41 @@ final class FaultExploration {
     private boolean keepsProcesses;
 
     /** How a run without a fault went. */
-    private record Usual(List<Write> writes, Ending ending) {
+    private record Usual(List<Write> writes, Ending ending, OptionalFaults optional) {
 
         static Usual of(FaultRun run) {
             Ending ending = run.ending();
-            return new Usual(run.plan().writes(), ending);
+            return new Usual(
+                    run.plan().writes(),
+                    ending,
+                    new OptionalFaults(run.plan(), !run.dependents().isEmpty()));
         }
     }
 
-    /** @param chosen the texts of the faults to try; empty for all. A seed on the command line takes their place. */
-    FaultExploration(List<String> chosen) {
+    /** A seed or kinds of faults on the command line take the place of what the annotation chooses. */
+    FaultExploration(ExploreFaults annotation) {
         String seed = System.getProperty(SEED);
-        this.chosen = seed == null ? chosen : List.of(seed);
+        this.only = only(System.getProperty(ONLY, ""));
+        this.included = List.of(annotation.include());
+        this.triesWrites = annotation.atWrites() && annotation.value().length == 0;
+        if (!annotation.atWrites() && included.isEmpty() && annotation.value().length == 0) {
+            throw new IllegalArgumentException("@ExploreFaults(atWrites = false) has no fault to try: set include");
+        }
+        this.chosen = seed != null ? List.of(seed) : only.isEmpty() ? List.of(annotation.value()) : List.of();
         this.keepsProcesses = this.chosen.isEmpty();
+    }
+
+    private static List<OptionalFault> only(String names) {
+        try {
+            return Stream.of(names.split(","))
+                    .map(String::strip)
+                    .filter(name -> !name.isEmpty())
+                    .map(OptionalFault::valueOf)
+                    .toList();
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(
+                    "%s is '%s': write one or more of %s".formatted(ONLY, names, List.of(OptionalFault.values())), e);
+        }
     }
 
     /** Whether the last run ended well, and another one is left. */
@@ -88,6 +117,14 @@ final class FaultExploration {
         return new AssertionError("When " + present + ", the test fails:\n" + thrown.getMessage() + again(), thrown);
     }
 
+    /** @throws AssertionError that names the fault, if it is one that can keep the operators from starting */
+    void notStarted(Throwable reason) {
+        if (needsOwnProcess(present)) {
+            throw new AssertionError(
+                    "When " + present + ", the operators do not start:\n" + reason.getMessage() + again(), reason);
+        }
+    }
+
     /**
      * The test has passed.
      *
@@ -109,10 +146,14 @@ final class FaultExploration {
                 throw e;
             }
         }
-        if (keepsProcesses && !faults.isEmpty()) {
+        if (keepsProcesses && !faults.isEmpty() && !needsOwnProcess(present) && !needsOwnProcess(faults.peek())) {
             run.leaveProcess();
         }
         goesOn = true;
+    }
+
+    private static boolean needsOwnProcess(@Nullable PlannedFault planned) {
+        return planned != null && planned.fault().needsOwnProcess();
     }
 
     private TestAbortedException repeat(Throwable cause) {
@@ -131,7 +172,10 @@ final class FaultExploration {
                             + lines(differences));
         }
         expected = both;
-        List<PlannedFault> all = PlannedFault.all(one.writes(), other.writes());
+        List<PlannedFault> atWrites = PlannedFault.all(one.writes(), other.writes());
+        List<PlannedFault> all = new ArrayList<>(atWrites);
+        Stream.of(OptionalFault.values())
+                .forEach(kind -> all.addAll(other.optional().of(kind)));
         for (String each : chosen) {
             faults.add(all.stream()
                     .filter(fault ->
@@ -141,8 +185,23 @@ final class FaultExploration {
                             new AssertionError("@ExploreFaults names \"%s\", which cannot happen here. What can:%s"
                                     .formatted(each, lines(all)))));
         }
-        if (chosen.isEmpty()) {
-            faults.addAll(all);
+        if (System.getProperty(SEED) != null) {
+            return;
+        }
+        if (!only.isEmpty()) {
+            only.forEach(kind -> faults.addAll(other.optional().of(kind)));
+            return;
+        }
+        if (triesWrites) {
+            faults.addAll(atWrites);
+        }
+        for (OptionalFault kind : included) {
+            List<PlannedFault> optional = other.optional().of(kind);
+            if (optional.isEmpty()) {
+                throw new AssertionError("@ExploreFaults includes %s, which cannot happen here: %s"
+                        .formatted(kind, OptionalFaults.obstacle(kind)));
+            }
+            faults.addAll(optional);
         }
     }
 

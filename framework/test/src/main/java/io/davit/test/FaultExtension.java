@@ -37,13 +37,12 @@ final class FaultExtension implements TestTemplateInvocationContextProvider {
 
     @Override
     public Stream<TestTemplateInvocationContext> provideTestTemplateInvocationContexts(ExtensionContext context) {
+        FaultExploration exploration =
+                new FaultExploration(context.getRequiredTestMethod().getAnnotation(ExploreFaults.class));
         ApplicationStart.await(context);
         ExploredApplication application = ExploredApplication.of(
                 OperatorTestLifecycle.home(context.getRequiredTestClass()),
                 (ConfigurableApplicationContext) SpringExtension.getApplicationContext(context));
-        FaultExploration exploration = new FaultExploration(List.of(context.getRequiredTestMethod()
-                .getAnnotation(ExploreFaults.class)
-                .value()));
         return StreamSupport.stream(new Runs(exploration, application), false).onClose(application::close);
     }
 
@@ -88,7 +87,12 @@ final class FaultExtension implements TestTemplateInvocationContextProvider {
         /** The store closes the run when the test is over. */
         @Override
         public void beforeEach(ExtensionContext context) {
-            context.getStore(RUNS).put(FaultRun.class, new FaultRun(application, exploration.plan()));
+            try {
+                context.getStore(RUNS).put(FaultRun.class, new FaultRun(application, exploration.plan()));
+            } catch (AssertionError | RuntimeException e) {
+                exploration.notStarted(e);
+                throw e;
+            }
         }
 
         @Override
@@ -103,6 +107,11 @@ final class FaultExtension implements TestTemplateInvocationContextProvider {
                 Invocation<@Nullable Void> test, ReflectiveInvocationContext<Method> method, ExtensionContext context)
                 throws Throwable {
             proceed(test, context);
+            try {
+                run(context).finish();
+            } catch (AssertionError e) {
+                throw exploration.thrown(e, run(context));
+            }
             exploration.passed(run(context));
         }
 

@@ -8,8 +8,11 @@ import io.davit.test.ending.Ending;
 import io.davit.test.ending.Item;
 import io.davit.test.ending.OutsideWorld;
 import io.davit.test.fault.ApiProxy;
+import io.davit.test.fault.Fault;
 import io.davit.test.fault.FaultPlan;
 import io.davit.test.fault.Write;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.StatusDetails;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -17,6 +20,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -87,6 +91,75 @@ final class FaultRun implements RunningOperators, AutoCloseable {
     /** Has the process go on in the next run, where the cluster can empty a namespace at once. */
     void leaveProcess() {
         leavesProcess = application.isAlone();
+    }
+
+    @Override
+    public GenericKubernetesResource apply(Place object, Supplier<GenericKubernetesResource> request) {
+        GenericKubernetesResource applied = change("apply", object, request);
+        plan.applied(applied);
+        return applied;
+    }
+
+    @Override
+    public void delete(Place object, Supplier<List<StatusDetails>> request) {
+        change("delete", object, request);
+    }
+
+    private <T> T change(String verb, Place object, Supplier<T> request) {
+        // An apply names the run's namespace even if the kind is cluster-scoped.
+        String where = Objects.requireNonNullElse(object.namespace(), namespace).replace(namespace, Write.HOME);
+        String name = Objects.toString(object.name(), "").replace(namespace, Write.HOME);
+        Fault fault = plan.beforeChange(new Write(verb, "", object.apiVersion(), object.kind(), where, name));
+        if (fault == Fault.DOWN_DURING) {
+            return whileDown(request);
+        }
+        if (fault == Fault.RESTART_BEFORE) {
+            whileDown(() -> true);
+        } else if (fault == Fault.RESTORE_BEFORE) {
+            restoreDependents();
+        }
+        return request.get();
+    }
+
+    /** Call after the last statement of the test. */
+    void finish() {
+        if (plan.atEnd() == Fault.RESTORE_AT_END) {
+            restoreDependents();
+        }
+    }
+
+    private void restoreDependents() {
+        whileDown(() -> RestoredDependents.restore(run.objects(), dependents())).verifySecrets();
+    }
+
+    /** The existing objects that the operators have created, oldest first. */
+    List<Place> dependents() {
+        return plan.objects().stream()
+                .filter(Write::mayCreate)
+                .flatMap(write -> place(write).stream())
+                .distinct()
+                .filter(place -> !run.applied().all().contains(place)
+                        && objects.at(place).isPresent())
+                .toList();
+    }
+
+    /** Stops the operators once they are idle, and returns when a new process is idle again. */
+    private <T> T whileDown(Supplier<T> action) {
+        new Waits(run).untilQuiet();
+        OperatorProcess stopped;
+        synchronized (this) {
+            stopped = Objects.requireNonNull(alive);
+            alive = null;
+        }
+        stopped.close();
+        T result;
+        try {
+            result = action.get();
+        } finally {
+            start(); // the test may expect the action to throw
+        }
+        new Waits(run).untilQuiet();
+        return result;
     }
 
     /** What is there once the operators have nothing more to do. */

@@ -72,17 +72,21 @@ final class LiveCluster implements TestCluster {
         String home = Objects.requireNonNullElse(meta.getNamespace(), namespace);
         var target = objects.all(wanted.getApiVersion(), wanted.getKind(), home).resource(wanted);
         boolean existed = target.get() != null;
-        GenericKubernetesResource applied = target.fieldValidation(unknownFields)
-                .forceConflicts()
-                .fieldManager(MANAGER)
-                .serverSideApply();
+        GenericKubernetesResource applied = run.operators()
+                .apply(
+                        new Place(wanted.getApiVersion(), wanted.getKind(), home, meta.getName()),
+                        () -> target.fieldValidation(unknownFields)
+                                .forceConflicts()
+                                .fieldManager(MANAGER)
+                                .serverSideApply());
         run.applied().add(Place.of(applied), existed);
         return applied;
     }
 
     @Override
     public void delete(HasMetadata object) {
-        objects.at(place(object)).delete();
+        Place place = place(object);
+        run.operators().delete(place, () -> objects.at(place).delete());
     }
 
     @Override
@@ -171,10 +175,6 @@ final class LiveCluster implements TestCluster {
                 kind);
     }
 
-    private boolean hasNodes() {
-        return !objects.client().nodes().list().getItems().isEmpty();
-    }
-
     /** A Job is ready once it has started, but a pretended one is complete. */
     private <T extends HasMetadata> T awaitController(Class<T> kind, T object) {
         if (!(object instanceof Job)) {
@@ -186,6 +186,10 @@ final class LiveCluster implements TestCluster {
         GenericKubernetesResource last = waits.until(
                 place(object), job -> job == null ? Optional.empty() : complete.unmet(job), "is not complete");
         return last == null ? object : objects.typed(last, kind);
+    }
+
+    private boolean hasNodes() {
+        return !objects.client().nodes().list().getItems().isEmpty();
     }
 
     @Override

@@ -1,9 +1,12 @@
 package io.davit.test;
 
 import io.davit.operator.runtime.explain.Explanation;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.StatusDetails;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** The operators beside a test, as far as it may look at them. */
 interface RunningOperators {
@@ -26,6 +29,16 @@ interface RunningOperators {
     Optional<Explanation> explain(Place resource);
 
     void advance(Duration by);
+
+    /** Runs an apply of the test. A fault may be injected around it. */
+    default GenericKubernetesResource apply(Place object, Supplier<GenericKubernetesResource> request) {
+        return request.get();
+    }
+
+    /** Runs a delete of the test. A fault may be injected around it. */
+    default void delete(Place object, Supplier<List<StatusDetails>> request) {
+        var _ = request.get();
+    }
 
     /** Asked when a wait has lasted for its whole time: whether it shall go on for once more, now that something was done about it. */
     default boolean help() {

@@ -1,5 +1,8 @@
 package com.example.certificate;
 
+import static io.davit.test.OptionalFault.RESTART_BETWEEN_CHANGES;
+import static io.davit.test.OptionalFault.RESTORED_DEPENDENTS;
+import static io.davit.test.OptionalFault.UNREADABLE_NEIGHBOR;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,6 +13,7 @@ import io.fabric8.kubernetes.api.model.Secret;
 import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 @OperatorTest(Certificates.class)
 class CertificatesTest {
@@ -50,6 +54,14 @@ class CertificatesTest {
     void isIssuedWhateverGoesWrong(TestCluster cluster) throws Exception {
         cluster.apply(Issuer.named("ca"));
         cluster.awaitReady(cluster.apply(SHOP));
+    }
+
+    @ExploreFaults(atWrites = false, include = {UNREADABLE_NEIGHBOR, RESTORED_DEPENDENTS, RESTART_BETWEEN_CHANGES})
+    @EnabledIfSystemProperty(named = "davit.faults", matches = "all")
+    void keepsItsKeyThroughRestoresAndRestarts(TestCluster cluster) throws Exception {
+        cluster.apply(Issuer.named("ca"));
+        cluster.awaitReady(cluster.apply(SHOP));
+        cluster.awaitReady(cluster.apply(SHOP.replace("[shop.example.com]", "[www.example.com]")));
     }
 
     @Test

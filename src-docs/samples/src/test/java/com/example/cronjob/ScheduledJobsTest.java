@@ -1,6 +1,9 @@
 package com.example.cronjob;
 
 import static io.davit.operator.Resources.name;
+import static io.davit.test.OptionalFault.RESTART_BETWEEN_CHANGES;
+import static io.davit.test.OptionalFault.RESTORED_DEPENDENTS;
+import static io.davit.test.OptionalFault.UNREADABLE_NEIGHBOR;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -32,6 +35,15 @@ class ScheduledJobsTest {
         cluster.apply(REPORT);
         cluster.advance(Duration.ofMinutes(5));
         cluster.await(CronJob.class, "report", it -> it.getStatus().active().size() == 1);
+    }
+
+    @ExploreFaults(atWrites = false, include = {UNREADABLE_NEIGHBOR, RESTORED_DEPENDENTS, RESTART_BETWEEN_CHANGES})
+    @EnabledIfSystemProperty(named = "davit.faults", matches = "all")
+    void keepTheirRunThroughRestoresAndRestarts(TestCluster cluster) {
+        cluster.apply(REPORT);
+        cluster.advance(Duration.ofMinutes(5));
+        cluster.await(CronJob.class, "report", it -> it.getStatus().active().size() == 1);
+        cluster.awaitReady(cluster.apply(REPORT.replace("concurrencyPolicy: Forbid", "suspend: true")));
     }
 
     @Test

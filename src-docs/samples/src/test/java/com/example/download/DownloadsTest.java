@@ -1,5 +1,7 @@
 package com.example.download;
 
+import static io.davit.test.OptionalFault.RESTART_BETWEEN_CHANGES;
+import static io.davit.test.OptionalFault.UNREADABLE_NEIGHBOR;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
@@ -8,6 +10,7 @@ import io.davit.test.OperatorTest;
 import io.davit.test.TestCluster;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -54,6 +57,18 @@ class DownloadsTest {
                 metadata: {name: code}
                 spec: {url: "%s"}
                 """.formatted(getClass().getResource("DownloadsTest.class"))));
+    }
+
+    @ExploreFaults(atWrites = false, include = {UNREADABLE_NEIGHBOR, RESTART_BETWEEN_CHANGES})
+    @EnabledIfSystemProperty(named = "davit.faults", matches = "all")
+    void readsAnotherFileThroughRestarts(TestCluster cluster) {
+        for (String file : List.of("DownloadsTest.class", "Downloads.class"))
+            cluster.awaitReady(cluster.apply("""
+                    apiVersion: example.com/v1
+                    kind: Download
+                    metadata: {name: code}
+                    spec: {url: "%s"}
+                    """.formatted(getClass().getResource(file))));
     }
 
     private static void await(CountDownLatch latch) {

@@ -1,5 +1,8 @@
 package com.example.memcached;
 
+import static io.davit.test.OptionalFault.RESTART_BETWEEN_CHANGES;
+import static io.davit.test.OptionalFault.RESTORED_DEPENDENTS;
+import static io.davit.test.OptionalFault.UNREADABLE_NEIGHBOR;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -40,6 +43,17 @@ class MemcachedsTest {
     @EnabledIfSystemProperty(named = "davit.faults", matches = "all")
     void runsWhateverGoesWrong(TestCluster cluster) {
         Memcached cache = cluster.apply(CACHE);
+        cluster.pretendReady(Deployment.class, "cache");
+        cluster.awaitReady(cache);
+    }
+
+    @ExploreFaults(atWrites = false, include = {UNREADABLE_NEIGHBOR, RESTORED_DEPENDENTS, RESTART_BETWEEN_CHANGES})
+    @EnabledIfSystemProperty(named = "davit.faults", matches = "all")
+    void growsThroughRestoresAndRestarts(TestCluster cluster) {
+        cluster.apply(CACHE);
+        cluster.await(Deployment.class, "cache");
+        Memcached cache = cluster.apply(CACHE.replace("2", "3"));
+        cluster.await(Deployment.class, "cache", it -> it.getSpec().getReplicas() == 3);
         cluster.pretendReady(Deployment.class, "cache");
         cluster.awaitReady(cache);
     }

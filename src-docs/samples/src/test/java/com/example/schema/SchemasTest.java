@@ -1,6 +1,9 @@
 package com.example.schema;
 
 import static io.davit.operator.Resources.text;
+import static io.davit.test.OptionalFault.RESTART_BETWEEN_CHANGES;
+import static io.davit.test.OptionalFault.RESTORED_DEPENDENTS;
+import static io.davit.test.OptionalFault.UNREADABLE_NEIGHBOR;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.test.ExploreFaults;
@@ -9,6 +12,7 @@ import io.davit.test.TestCluster;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.net.URI;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.springframework.test.context.bean.override.convention.TestBean;
@@ -51,6 +55,13 @@ class SchemasTest {
         cluster.awaitReady(cluster.apply(SCHEMA));
         cluster.delete(old);
         cluster.awaitGone(old);
+    }
+
+    @ExploreFaults(atWrites = false, include = {UNREADABLE_NEIGHBOR, RESTORED_DEPENDENTS, RESTART_BETWEEN_CHANGES})
+    @Tag("e2e")
+    void keepsItsPasswordThroughRestoresAndRestarts(TestCluster cluster) {
+        cluster.awaitReady(cluster.apply(SCHEMA));
+        cluster.awaitReady(cluster.apply(SCHEMA.replace("utf8mb4", "latin1")));
     }
 
     @Test

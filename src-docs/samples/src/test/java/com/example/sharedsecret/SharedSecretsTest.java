@@ -1,5 +1,8 @@
 package com.example.sharedsecret;
 
+import static io.davit.test.OptionalFault.RESTART_BETWEEN_CHANGES;
+import static io.davit.test.OptionalFault.RESTORED_DEPENDENTS;
+import static io.davit.test.OptionalFault.UNREADABLE_NEIGHBOR;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.test.ExploreFaults;
@@ -47,6 +50,18 @@ class SharedSecretsTest {
         Secret copy = cluster.in("guest").await(Secret.class, "registry");
         cluster.delete(registry);
         cluster.awaitGone(copy);
+    }
+
+    @ExploreFaults(atWrites = false, include = {UNREADABLE_NEIGHBOR, RESTORED_DEPENDENTS, RESTART_BETWEEN_CHANGES})
+    @EnabledIfSystemProperty(named = "davit.faults", matches = "all")
+    void takesTheCopyBackThroughRestoresAndRestarts(TestCluster cluster) {
+        cluster.apply(GUEST);
+        cluster.apply(REGISTRY);
+        cluster.in("guest").await(Secret.class, "registry");
+        Secret edited = cluster.apply(REGISTRY.replace("alice", "bob"));
+        cluster.in("guest").await(Secret.class, "registry", it -> it.getData().equals(edited.getData()));
+        cluster.delete(edited);
+        cluster.awaitGone(edited);
     }
 
     @Test

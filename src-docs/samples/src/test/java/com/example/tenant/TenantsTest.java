@@ -1,5 +1,8 @@
 package com.example.tenant;
 
+import static io.davit.test.OptionalFault.RESTART_BETWEEN_CHANGES;
+import static io.davit.test.OptionalFault.RESTORED_DEPENDENTS;
+import static io.davit.test.OptionalFault.UNREADABLE_NEIGHBOR;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.test.ExploreFaults;
@@ -40,6 +43,16 @@ class TenantsTest {
     void hasItsNamespacesWhateverGoesWrong(TestCluster cluster) {
         // Tenants have no namespace: acme may be there from another test.
         cluster.awaitReady(cluster.apply(TENANT.replace("acme", "umbrella").replace("[dev, prod]", "[dev]")));
+    }
+
+    @ExploreFaults(atWrites = false, include = {UNREADABLE_NEIGHBOR, RESTORED_DEPENDENTS, RESTART_BETWEEN_CHANGES})
+    @EnabledIfSystemProperty(named = "davit.faults", matches = "all")
+    void dropsAStageThroughRestoresAndRestarts(TestCluster cluster) {
+        String initech = TENANT.replace("acme", "initech");
+        cluster.awaitReady(cluster.apply(initech));
+        Namespace dev = cluster.get(Namespace.class, "initech-dev");
+        cluster.awaitReady(cluster.apply(initech.replace("dev, ", "")));
+        cluster.awaitGone(dev);
     }
 
     @Test

@@ -1,5 +1,8 @@
 package com.example.webpage;
 
+import static io.davit.test.OptionalFault.RESTART_BETWEEN_CHANGES;
+import static io.davit.test.OptionalFault.RESTORED_DEPENDENTS;
+import static io.davit.test.OptionalFault.UNREADABLE_NEIGHBOR;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -37,6 +40,17 @@ class WebPagesTest {
     @EnabledIfSystemProperty(named = "davit.faults", matches = "all")
     void servesThePageWhateverGoesWrong(TestCluster cluster) {
         WebPage page = cluster.apply(PAGE);
+        cluster.pretendReady(Deployment.class, "hello");
+        cluster.awaitReady(page);
+    }
+
+    @ExploreFaults(atWrites = false, include = {UNREADABLE_NEIGHBOR, RESTORED_DEPENDENTS, RESTART_BETWEEN_CHANGES})
+    @EnabledIfSystemProperty(named = "davit.faults", matches = "all")
+    void dropsTheIngressThroughRestoresAndRestarts(TestCluster cluster) {
+        cluster.apply(PAGE);
+        Ingress ingress = cluster.await(Ingress.class, "hello");
+        WebPage page = cluster.apply(PAGE.replace(", host: hello.example.com", ""));
+        cluster.awaitGone(ingress);
         cluster.pretendReady(Deployment.class, "hello");
         cluster.awaitReady(page);
     }

@@ -41,6 +41,7 @@ public final class ApiProxy implements AutoCloseable {
 
     /** Headers of one connection, which are not handed on: on each side of the proxy other credentials count. */
     private static final Set<String> OF_THE_CONNECTION = Set.of(
+            "accept-encoding",
             "authorization",
             "connection",
             "content-length",
@@ -69,6 +70,7 @@ public final class ApiProxy implements AutoCloseable {
     }
 
     private final ApiServer server;
+    private final String home;
     private final WriteReader reader;
     private final HttpServer entrance;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
@@ -90,6 +92,7 @@ public final class ApiProxy implements AutoCloseable {
      */
     public ApiProxy(ApiServer server, String home, FaultPlan plan, Runnable onDeath) {
         this.server = server;
+        this.home = home;
         this.reader = new WriteReader(server.kinds(), home);
         this.plan = plan;
         this.onDeath = onDeath;
@@ -196,6 +199,11 @@ public final class ApiProxy implements AutoCloseable {
     }
 
     private void answer(HttpExchange exchange, byte[] body) throws IOException, InterruptedException {
+        UnreadableNeighbor neighbor = neighborAt(exchange);
+        if (neighbor != null && !isCollection(exchange)) {
+            reply(exchange, 200, Map.of("Content-Type", List.of("application/json")), neighbor.respond(body, home));
+            return;
+        }
         Write write = reader.read(
                 exchange.getRequestMethod(),
                 exchange.getRequestURI(),
@@ -228,8 +236,39 @@ public final class ApiProxy implements AutoCloseable {
         } else if (fault == Fault.LOST_ANSWER) {
             refuse(exchange, 504, "Timeout", "Timeout: request did not complete within the allotted timeout");
         } else if (!dead) {
-            reply(exchange, answer.statusCode(), answer.headers().map(), answer.body());
+            boolean isList = exchange.getRequestMethod().equals("GET") && answer.statusCode() == 200;
+            reply(
+                    exchange,
+                    answer.statusCode(),
+                    answer.headers().map(),
+                    neighbor != null && isList ? neighbor.addTo(answer.body(), home) : answer.body());
         }
+    }
+
+    /** The unreadable object of this run, if the request concerns it. */
+    private @Nullable UnreadableNeighbor neighborAt(HttpExchange exchange) {
+        UnreadableNeighbor neighbor = plan.neighbor();
+        ApiPath path = ApiPath.of(exchange.getRequestURI().getPath());
+        return neighbor != null
+                        && path != null
+                        && asksForWholeObjects(exchange)
+                        && neighbor.isAt(path, kind(exchange.getRequestURI()), home)
+                ? neighbor
+                : null;
+    }
+
+    /** Not only for metadata, for an object by a field selector, or for a later page. */
+    private static boolean asksForWholeObjects(HttpExchange exchange) {
+        String query = Objects.toString(exchange.getRequestURI().getQuery(), "");
+        return !Objects.toString(exchange.getRequestHeaders().getFirst("Accept"), "")
+                        .contains(";as=")
+                && !query.contains("fieldSelector=")
+                && !query.contains("continue=");
+    }
+
+    private static boolean isCollection(HttpExchange exchange) {
+        ApiPath path = ApiPath.of(exchange.getRequestURI().getPath());
+        return path != null && path.name().isEmpty();
     }
 
     /** Until the operator has done all that it does without news. */
@@ -275,6 +314,13 @@ public final class ApiProxy implements AutoCloseable {
         }
         copy(answer.headers().map(), exchange.getResponseHeaders());
         exchange.sendResponseHeaders(200, 0);
+        if (asksForWholeObjects(exchange)) {
+            plan.watched(kind(exchange.getRequestURI()));
+        }
+        UnreadableNeighbor neighbor = neighborAt(exchange);
+        if (neighbor != null) {
+            exchange.getResponseBody().write(neighbor.event(since(exchange.getRequestURI()), home));
+        }
         watches.carry(
                 exchange, kind(exchange.getRequestURI()), request, since(exchange.getRequestURI()), answer.body());
     }

@@ -1,7 +1,13 @@
 package io.davit.test.fault;
 
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** What an operator writes in one run, however often it dies, and the fault that it meets. */
@@ -10,11 +16,18 @@ public final class FaultPlan {
     private final @Nullable PlannedFault planned;
     private final List<Write> writes = new ArrayList<>();
     private final List<Write> objects = new ArrayList<>();
+    private final List<TestChange> changes = new ArrayList<>();
+    private final Map<String, Write> appliedKinds = new LinkedHashMap<>();
+    private final Set<String> watchedKinds = new HashSet<>();
+    private final @Nullable UnreadableNeighbor neighbor;
     private int met;
 
     /** @param planned null for a run without a fault */
     public FaultPlan(@Nullable PlannedFault planned) {
         this.planned = planned;
+        this.neighbor = planned != null && planned.fault().needsOwnProcess()
+                ? new UnreadableNeighbor(planned.write(), planned.fault() == Fault.UNREADABLE_IN_LIST)
+                : null;
     }
 
     public boolean hasFault() {
@@ -33,13 +46,77 @@ public final class FaultPlan {
 
     /** Whether the fault has happened, if one was planned. */
     public synchronized boolean isDone() {
-        return planned == null || met >= planned.nth();
+        return planned == null || met >= planned.nth() || (neighbor != null && neighbor.wasDelivered());
+    }
+
+    /** What the test has applied and deleted, in order. */
+    public synchronized List<TestChange> changes() {
+        return List.copyOf(changes);
+    }
+
+    /** A template of an unreadable object for each kind that the test has applied and the operators watch. */
+    public synchronized List<Write> neighbors() {
+        return appliedKinds.entrySet().stream()
+                .filter(each -> watchedKinds.contains(each.getKey()))
+                .map(Map.Entry::getValue)
+                .toList();
+    }
+
+    /** Records a change that the test is about to make, and returns the fault to inject around it. */
+    public synchronized @Nullable Fault beforeChange(Write write) {
+        Write apply = new Write("apply", "", write.apiVersion(), write.kind(), write.namespace(), write.name());
+        List<Write> earlier = changes.stream().map(TestChange::write).toList();
+        TestChange change = new TestChange(write, Collections.frequency(earlier, write) + 1, earlier.contains(apply));
+        changes.add(change);
+        return faultAt(change);
+    }
+
+    /** The fault to inject after the last statement of the test. */
+    public synchronized @Nullable Fault atEnd() {
+        return faultAt(TestChange.END);
+    }
+
+    private @Nullable Fault faultAt(TestChange change) {
+        if (planned == null || planned.fault().isAtWrite() || !planned.equals(change.with(planned.fault()))) {
+            return null;
+        }
+        met = planned.nth();
+        return planned.fault();
+    }
+
+    /** Records an object that the test has applied, as the API server returned it. */
+    public synchronized void applied(GenericKubernetesResource object) {
+        String namespace = object.getMetadata().getNamespace() == null ? null : Write.HOME;
+        object.getAdditionalProperties().entrySet().stream()
+                .filter(field -> field.getValue() instanceof Map || field.getValue() instanceof List)
+                .findFirst()
+                .ifPresent(field -> appliedKinds.putIfAbsent(
+                        object.getApiVersion() + "/" + object.getKind(),
+                        new Write(
+                                "read",
+                                field.getKey(),
+                                object.getApiVersion(),
+                                object.getKind(),
+                                namespace,
+                                Write.ANY)));
+    }
+
+    /** @param kind such as {@code apps/v1/Deployment} */
+    synchronized void watched(String kind) {
+        watchedKinds.add(kind);
+    }
+
+    @Nullable
+    UnreadableNeighbor neighbor() {
+        return neighbor;
     }
 
     /** Notes the write, and tells what happens to it. */
     synchronized @Nullable Fault meet(Write write) {
         writes.add(write);
-        return planned != null && planned.write().isLike(write) && ++met == planned.nth() ? planned.fault() : null;
+        return planned != null && planned.fault().isAtWrite() && planned.write().isLike(write) && ++met == planned.nth()
+                ? planned.fault()
+                : null;
     }
 
     synchronized void done(Write object) {

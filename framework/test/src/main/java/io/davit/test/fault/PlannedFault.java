@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * One fault of a run.
@@ -13,14 +14,14 @@ import java.util.Set;
 public record PlannedFault(Fault fault, Write write, int nth) {
 
     /**
-     * All that can happen to an operator, the plainest first.
+     * All that can happen at the writes of an operator, the plainest first.
      *
      * @param first what it wrote in a run without a fault
      * @param second the same of another run: names that only one of the two has are left to chance
      */
     public static List<PlannedFault> all(List<Write> first, List<Write> second) {
         Set<PlannedFault> all = new LinkedHashSet<>();
-        for (Fault fault : Fault.values()) {
+        for (Fault fault : Stream.of(Fault.values()).filter(Fault::isAtWrite).toList()) {
             List<Write> before = new ArrayList<>();
             for (Write made : first) {
                 Write write = second.contains(made) ? made : made.ofAnyName();
@@ -40,7 +41,7 @@ public record PlannedFault(Fault fault, Write write, int nth) {
     /** {@code the operator dies after 'apply Secret login'}. Tests name the fault by this text. */
     @Override
     public String toString() {
-        return fault.at((nth == 1 ? "" : "the " + ordinal() + " ") + "'" + write + "'");
+        return fault.at((nth == 1 ? "" : "the " + ordinal() + " ") + "'" + write + "'", write.kind());
     }
 
     private String ordinal() {

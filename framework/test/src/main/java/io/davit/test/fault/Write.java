@@ -28,6 +28,11 @@ public record Write(
         return new Write(verb, part, apiVersion, kind, namespace, ANY);
     }
 
+    /** Whether it can bring an object into existence. */
+    public boolean mayCreate() {
+        return part.isEmpty() && (verb.equals("create") || verb.equals("apply"));
+    }
+
     /** Whether the other one is this write, in this run or in another. */
     boolean isLike(Write other) {
         return equals(other) || (name.equals(ANY) && equals(other.ofAnyName()));

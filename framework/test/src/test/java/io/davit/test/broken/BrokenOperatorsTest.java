@@ -6,6 +6,7 @@ import static org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder.r
 
 import io.davit.test.ExploreFaults;
 import io.davit.test.OperatorTest;
+import io.davit.test.OptionalFault;
 import io.davit.test.TestCluster;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
@@ -216,6 +217,70 @@ class BrokenOperatorsTest {
         assertThat(messages).doesNotContainKey(Status.FAILED);
         assertThat(messages.get(Status.ABORTED))
                 .containsOnlyOnce("is repeated in a new process, since this one has served earlier runs");
+    }
+
+    @OperatorTest(RemembersItems.class)
+    static class Changing {
+
+        @ExploreFaults(atWrites = false, include = OptionalFault.RESTART_BETWEEN_CHANGES)
+        void changesTheOrder(TestCluster cluster) {
+            order(cluster);
+            cluster.apply(ORDER.replace("item: tea", "item: coffee"));
+        }
+    }
+
+    @Test
+    void findsWhatARestartBetweenTwoChangesForgets() {
+        assertThat(failureOf(Changing.class))
+                .startsWith(
+                        "When the operator is down during the 2nd 'apply Order tea' of the test, the test ends differently:")
+                .contains("'ordered' instead of 'changed'");
+    }
+
+    @OperatorTest(RemembersItems.class)
+    static class NeverChanging {
+
+        @ExploreFaults(include = OptionalFault.RESTART_BETWEEN_CHANGES)
+        void takesTheOrder(TestCluster cluster) {
+            order(cluster);
+        }
+    }
+
+    @Test
+    void rejectsAnIncludedFaultThatCannotHappen() {
+        assertThat(failureOf(NeverChanging.class))
+                .contains("includes RESTART_BETWEEN_CHANGES, which cannot happen here: the test does not change");
+    }
+
+    @OperatorTest(ReplacesPasswords.class)
+    static class Restoring {
+
+        @ExploreFaults("dependents are restored from a backup at the end of the test")
+        void createsALogin(TestCluster cluster) {
+            order(cluster);
+        }
+    }
+
+    @Test
+    void findsAPasswordThatARestoreLoses() {
+        assertThat(failureOf(Restoring.class))
+                .startsWith("When dependents are restored from a backup at the end of the test")
+                .contains("the operators replaced the data of the restored Secret tea");
+    }
+
+    @OperatorTest(RemembersItems.class)
+    static class Reading {
+
+        @ExploreFaults("a list has an unreadable Order")
+        void takesTheOrder(TestCluster cluster) {
+            order(cluster);
+        }
+    }
+
+    /** The informers of the Java Operator SDK deserialize a list as a whole. */
+    @Test
+    void findsAnInformerThatOneObjectStops() {
+        assertThat(failureOf(Reading.class)).startsWith("When a list has an unreadable Order, the ");
     }
 
     @OperatorTest(ReleasesWithoutRight.class)

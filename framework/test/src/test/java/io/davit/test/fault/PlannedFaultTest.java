@@ -15,7 +15,7 @@ class PlannedFaultTest {
     void hasEachFaultMeetEachWrite() {
         List<Write> writes = List.of(write("apply", "login"), write("apply", "login"));
         assertThat(PlannedFault.all(writes, writes))
-                .hasSize(2 * Fault.values().length)
+                .hasSize(2 * 7)
                 .extracting(PlannedFault::toString)
                 .contains(
                         "the operator dies after 'apply Secret login'",

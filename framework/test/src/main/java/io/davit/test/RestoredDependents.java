@@ -1,0 +1,111 @@
+package io.davit.test;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import java.net.HttpURLConnection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/**
+ * Replaces objects with what a restore from a backup yields: the same content and status, a new UID, and no owner references or managed fields.
+ *
+ * @param backup the objects as they were, oldest first
+ */
+record RestoredDependents(ObjectAccess objects, List<GenericKubernetesResource> backup) {
+
+    private static final PatchContext MERGE = PatchContext.of(PatchType.JSON_MERGE);
+    private static final List<String> JOB_UID_LABELS = List.of("controller-uid", "batch.kubernetes.io/controller-uid");
+
+    /** Call while the operators are down. */
+    static RestoredDependents restore(ObjectAccess objects, List<Place> dependents) {
+        RestoredDependents restored = new RestoredDependents(
+                objects,
+                dependents.stream()
+                        .flatMap(place -> Stream.ofNullable(objects.at(place).get()))
+                        .filter(object -> !object.isMarkedForDeletion())
+                        .toList());
+        restored.backup.reversed().forEach(restored::delete);
+        restored.backup.forEach(restored::create);
+        return restored;
+    }
+
+    /** @throws AssertionError if the operators have replaced the data of a restored Secret, such as a generated password */
+    void verifySecrets() {
+        for (GenericKubernetesResource before : backup) {
+            GenericKubernetesResource now =
+                    is(before, "v1", "Secret") ? objects.at(Place.of(before)).get() : null;
+            if (now != null && !Objects.equals(before.get("data"), now.get("data"))) {
+                throw new AssertionError("the operators replaced the data of the restored " + Place.of(before));
+            }
+        }
+    }
+
+    private void delete(GenericKubernetesResource object) {
+        var resource = objects.at(Place.of(object));
+        if (is(object, "v1", "Namespace")) {
+            // Its content would be deleted with it, so it only loses its owners.
+            resource.patch(MERGE, "{\"metadata\":{\"ownerReferences\":null}}");
+            return;
+        }
+        resource.withGracePeriod(0).delete();
+        if (!object.getFinalizers().isEmpty()) {
+            patchIfFound(Place.of(object), "", "{\"metadata\":{\"finalizers\":null}}");
+        }
+        resource.waitUntilCondition(
+                Objects::isNull, SharedCluster.get().timeout().toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    private void create(GenericKubernetesResource object) {
+        if (is(object, "v1", "Namespace")) {
+            return;
+        }
+        ObjectNode copy = objects.serialization().convertValue(object, ObjectNode.class);
+        copy.withObjectProperty("metadata").retain("name", "namespace", "labels", "annotations", "finalizers");
+        if (is(object, "batch/v1", "Job") && !copy.at("/spec/manualSelector").asBoolean()) {
+            // The API server derives these from the new UID.
+            copy.withObjectProperty("spec").remove("selector");
+            copy.withObject("/metadata/labels").remove(JOB_UID_LABELS);
+            copy.withObject("/spec/template/metadata/labels").remove(JOB_UID_LABELS);
+        }
+        if (copy.at("/spec/claimRef") instanceof ObjectNode claim && is(object, "v1", "PersistentVolume")) {
+            claim.remove(List.of("uid", "resourceVersion"));
+        }
+        JsonNode status = copy.get("status");
+        Place place = Place.of(object);
+        GenericKubernetesResource created = objects.all(place.apiVersion(), place.kind(), place.namespace())
+                .resource(objects.serialization().convertValue(copy, GenericKubernetesResource.class))
+                .create();
+        if (status instanceof ObjectNode fields && !fields.isEmpty()) {
+            if (fields.has("observedGeneration")) {
+                fields.put("observedGeneration", created.getMetadata().getGeneration());
+            }
+            patchIfFound(place, "status", objects.serialization().asJson(Map.of("status", fields)));
+        }
+    }
+
+    /** The object may be gone, and its kind may lack the subresource. */
+    private void patchIfFound(Place place, String subresource, String patch) {
+        try {
+            if (subresource.isEmpty()) {
+                objects.at(place).patch(MERGE, patch);
+            } else {
+                objects.at(place).subresource(subresource).patch(MERGE, patch);
+            }
+        } catch (KubernetesClientException e) {
+            if (e.getCode() != HttpURLConnection.HTTP_NOT_FOUND) {
+                throw e;
+            }
+        }
+    }
+
+    private static boolean is(GenericKubernetesResource object, String apiVersion, String kind) {
+        return object.getApiVersion().equals(apiVersion) && object.getKind().equals(kind);
+    }
+}

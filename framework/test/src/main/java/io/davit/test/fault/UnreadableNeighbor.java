@@ -1,0 +1,98 @@
+package io.davit.test.fault;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An object that cannot be deserialized, because a top-level field has the wrong JSON type. The API server would reject it, so it exists only in the
+ * responses of the proxy.
+ */
+final class UnreadableNeighbor {
+
+    private static final String NAME = "unreadable-neighbor";
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private final Write template;
+    private final boolean listed;
+    private final String uid = UUID.randomUUID().toString();
+    private volatile String resourceVersion = "1";
+    private volatile @Nullable ObjectNode status;
+    private volatile boolean delivered;
+
+    /**
+     * @param template its kind and scope; {@link Write#part} is the field to corrupt
+     * @param listed whether lists contain it; otherwise watches report it
+     */
+    UnreadableNeighbor(Write template, boolean listed) {
+        this.template = template;
+        this.listed = listed;
+    }
+
+    /** Whether a request for a collection of this kind, or for an object in it, concerns the neighbor. */
+    boolean isAt(ApiPath path, String kind, String home) {
+        return kind.equals(template.apiVersion() + "/" + template.kind())
+                && (path.namespace() == null || path.namespace().equals(home))
+                && (path.name().isEmpty() || path.name().equals(NAME));
+    }
+
+    boolean wasDelivered() {
+        return delivered;
+    }
+
+    /** The response to a list request, with the neighbor if it belongs there. */
+    byte[] addTo(byte[] list, String home) throws IOException {
+        JsonNode response = JSON.readTree(list);
+        if (!listed || !(response.get("items") instanceof ArrayNode items)) {
+            return list;
+        }
+        resourceVersion = response.path("metadata").path("resourceVersion").asText(resourceVersion);
+        items.insert(0, object(home));
+        delivered = true;
+        return JSON.writeValueAsBytes(response);
+    }
+
+    /** The first event of a watch; empty if the list had the neighbor. It does not move the position of the watch. */
+    byte[] event(long since, String home) {
+        if (listed) {
+            return new byte[0];
+        }
+        resourceVersion = Long.toString(Math.max(since, 1));
+        delivered = true;
+        ObjectNode event = JSON.createObjectNode().put("type", "ADDED").set("object", object(home));
+        return (event + "\n").getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** The response to any request for the neighbor itself. A written status is kept, or the operator would conclude that the CRD prunes it. */
+    byte[] respond(byte[] request, String home) throws IOException {
+        if (JSON.readTree(request).get("status") instanceof ObjectNode written) {
+            status = written;
+        }
+        return JSON.writeValueAsBytes(object(home));
+    }
+
+    private ObjectNode object(String home) {
+        ObjectNode object =
+                JSON.createObjectNode().put("apiVersion", template.apiVersion()).put("kind", template.kind());
+        ObjectNode metadata = object.putObject("metadata")
+                .put("name", NAME)
+                .put("uid", uid)
+                .put("resourceVersion", resourceVersion)
+                .put("generation", 1)
+                .put("creationTimestamp", "2020-01-01T00:00:00Z");
+        if (template.namespace() != null) {
+            metadata.put("namespace", home);
+        }
+        if (status != null) {
+            object.set("status", status);
+        }
+        // Fits neither an object, a map, nor a list of objects.
+        object.putArray(template.part()).addArray().add("unreadable");
+        return object;
+    }
+}
