@@ -91,8 +91,6 @@
                   <arguments>
                     <argument>up</argument>
                     <argument>${control-plane.directory}</argument>
-                    <!-- as on the embedded cluster -->
-                    <argument>--enable-admission-plugins=OwnerReferencesPermissionEnforcement</argument>
                   </arguments>
                 </configuration>
               </execution>

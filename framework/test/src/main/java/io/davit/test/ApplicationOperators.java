@@ -1,7 +1,9 @@
 package io.davit.test;
 
 import io.davit.operator.runtime.Operators;
+import io.davit.operator.runtime.cluster.OperatorCluster;
 import io.davit.operator.runtime.explain.Explanation;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -11,20 +13,27 @@ import org.jspecify.annotations.Nullable;
  * The operators of an application context; the cluster's own controllers count as busy too.
  *
  * @param rights null where nobody looks at them
+ * @param verifiesCaches whether being quiet includes having received all watch events, which costs a list request for each watch
  */
 record ApplicationOperators(
         Operators operators,
         SharedCluster cluster,
-        @Nullable TestedRights rights) implements RunningOperators {
+        @Nullable TestedRights rights,
+        boolean verifiesCaches) implements RunningOperators {
 
     @Override
     public boolean isQuiet() {
-        return operators.isQuiet() && cluster.isQuiet();
+        return operators.isQuiet()
+                && cluster.isQuiet()
+                && (!verifiesCaches || (cachesMatchServer() && operators.isQuiet()));
     }
 
-    @Override
-    public int looks() {
-        return cluster.looks();
+    private boolean cachesMatchServer() {
+        try {
+            return operators.clusters().stream().allMatch(OperatorCluster::cachesMatchServer);
+        } catch (KubernetesClientException e) {
+            return false; // such as while the API server reloads a CRD
+        }
     }
 
     @Override

@@ -79,11 +79,6 @@ final class EmbeddedCluster extends SharedCluster {
     }
 
     @Override
-    int looks() {
-        return RunningOperators.LOOKS;
-    }
-
-    @Override
     boolean collectsGarbage() {
         return !controllers.isEmpty();
     }

@@ -60,7 +60,7 @@ record OperatorProcess(
                 context,
                 found.namespace(),
                 proxy,
-                new ApplicationOperators(context.getBean(Operators.class), SharedCluster.get(), null));
+                new ApplicationOperators(context.getBean(Operators.class), SharedCluster.get(), null, false));
     }
 
     /** Whether nothing is on its way between the process and the API server. */

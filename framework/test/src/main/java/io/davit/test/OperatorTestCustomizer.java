@@ -138,7 +138,11 @@ record OperatorTestCustomizer(Class<?> home, List<Class<?>> operators) implement
                 cluster.runsPods(),
                 cluster.collectsGarbage(),
                 cluster.timeout(),
-                new ApplicationOperators(beans.getBean(Operators.class), cluster, beans.getBean(TestedRights.class)),
+                new ApplicationOperators(
+                        beans.getBean(Operators.class),
+                        cluster,
+                        beans.getBean(TestedRights.class),
+                        !(cluster instanceof EmbeddedCluster)),
                 new AppliedObjects());
     }
 }

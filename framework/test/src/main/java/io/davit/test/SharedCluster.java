@@ -110,11 +110,6 @@ abstract sealed class SharedCluster implements AutoCloseable permits EmbeddedClu
         return true;
     }
 
-    /** How many times in a row the operators must be found idle: watch events of a remote cluster may still be in flight. */
-    int looks() {
-        return 4 * RunningOperators.LOOKS;
-    }
-
     /** Changes with every write to the cluster; empty where that is not known without a request. */
     OptionalLong revision() {
         return OptionalLong.empty();

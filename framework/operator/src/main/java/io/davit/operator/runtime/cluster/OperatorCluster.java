@@ -148,6 +148,11 @@ public final class OperatorCluster implements AutoCloseable {
         return watches.revisions();
     }
 
+    /** Whether the caches hold what the API server lists now. Lists every watched kind, so it is meant for tests. */
+    public boolean cachesMatchServer() {
+        return watches.matchServer();
+    }
+
     public int waiting() {
         return turns.waiting();
     }

@@ -83,6 +83,10 @@ final class Feed<T extends HasMetadata> implements AutoCloseable {
                 .mapToLong(RecentWrites::revision);
     }
 
+    boolean matchesServer() {
+        return reflectors.values().stream().allMatch(Reflector::matchesServer);
+    }
+
     /** Why objects may be out of date. */
     Optional<String> problem() {
         return reflectors.values().stream()

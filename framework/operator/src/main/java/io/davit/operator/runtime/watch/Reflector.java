@@ -111,6 +111,19 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
         return revision;
     }
 
+    /** Lists the objects, and returns whether the cache has the same versions. True before the start. */
+    boolean matchesServer() {
+        if (!started.isDone()) {
+            return true;
+        }
+        List<T> listed = api.list(path, type, reduction).items();
+        return listed.size() == objects.size()
+                && listed.stream().allMatch(object -> {
+                    T cached = objects.get(Key.of(object));
+                    return cached != null && Objects.equals(version(cached), version(object));
+                });
+    }
+
     /** Every object. */
     public List<T> all() {
         return objects.all();

@@ -84,6 +84,11 @@ public final class Watches implements AutoCloseable {
         return feeds.values().stream().flatMapToLong(Feed::revisions);
     }
 
+    /** Whether no watch event is in flight. Lists every scope, so it is meant for tests. */
+    public boolean matchServer() {
+        return feeds.values().stream().allMatch(Feed::matchesServer);
+    }
+
     @Override
     public void close() {
         feeds.values().forEach(Feed::close);
