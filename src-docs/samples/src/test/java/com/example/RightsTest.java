@@ -143,6 +143,8 @@ class RightsTest {
                 .withAnnotations(object.getMetadata().getAnnotations())
                 .withOwnerReferences(object.getMetadata().getOwnerReferences())
                 .build());
+        // The origin ends with the object's name: a mere copy is not a dependent.
+        copy.getMetadata().getAnnotations().replaceAll((key, value) -> key.endsWith("/origin") ? value + "-old" : value);
         if (copy instanceof Service service) {
             service.getSpec().setClusterIP(null);
             service.getSpec().setClusterIPs(null);
