@@ -149,6 +149,18 @@ class HelmValuesTest {
     }
 
     @Test
+    void replacesTheFormerHeapSizeOnlyAtTheDefaultMemoryLimit() throws Exception {
+        String former = "javaOptions: -XX:MaxRAMPercentage=70\n";
+        String options = POD + "/containers/0/env/0/value";
+
+        assertThat(one("Deployment", former).at(options).asText()).isEqualTo("-XX:MaxRAMPercentage=50");
+        assertThat(one("Deployment", former + "resources: {limits: {memory: 2Gi}}")
+                        .at(options)
+                        .asText())
+                .isEqualTo("-XX:MaxRAMPercentage=70");
+    }
+
+    @Test
     void aNumericNamespaceStaysAString() throws Exception {
         assertThat(helm.template(chart, "watchNamespaces: ['456']", "--namespace", "123"))
                 .flatMap(object -> object.findValues("namespace"))
