@@ -42,14 +42,15 @@ public final class BackupRuns {
         }
     }
 
-    /** Adds to the conditions that the operator has restarted during the work. */
-    @External(keep = true, every = "1d")
-    void restarted(BackupRun run, Optional<BackupRun.Status> copy) {
+    /** Adds to the message of {@code Ready} that the operator has restarted during the work. It has no condition of its own. */
+    @Reported
+    Optional<Condition> restarted(BackupRun run, Optional<BackupRun.Status> copy) {
         Optional<Integer> restarts = copy.filter(status -> status.completionTime() == null && status.failure() == null)
                 .map(BackupRun.Status::restarts);
         if (restarts.isPresent()) {
             throw Restarts.notice(restarts.get());
         }
+        return Optional.empty();
     }
 
     @Reported

@@ -7,6 +7,7 @@ import io.davit.operator.Operator;
 import io.davit.operator.Progress;
 import io.davit.operator.Reported;
 import io.davit.operator.Stalled;
+import io.fabric8.kubernetes.api.model.Condition;
 import java.util.Optional;
 
 /** Brings back what was lost. */
@@ -35,15 +36,16 @@ public final class Restores {
         }
     }
 
-    /** Adds to the conditions that the operator has restarted during the work. */
-    @External(keep = true, every = "1d")
-    void restarted(Restore resource, Optional<Restore.Status> restore) {
+    /** Adds to the message of {@code Ready} that the operator has restarted during the work. It has no condition of its own. */
+    @Reported
+    Optional<Condition> restarted(Restore resource, Optional<Restore.Status> restore) {
         Optional<Integer> restarts = restore.filter(
                         status -> status.completionTime() == null && status.failure() == null)
                 .map(Restore.Status::restarts);
         if (restarts.isPresent()) {
             throw Restarts.notice(restarts.get());
         }
+        return Optional.empty();
     }
 
     @Reported

@@ -28,6 +28,10 @@ public final class Tries {
             return work.call();
         } catch (Exception e) {
             Trouble trouble = Trouble.of(e);
+            if (e instanceof InterruptedException || Thread.currentThread().isInterrupted()) {
+                // The operator shuts down or has lost its Lease: the work has not failed.
+                throw new Waiting("Interrupted", trouble.message());
+            }
             Instant made = Instant.parse(resource.getMetadata().getCreationTimestamp());
             Instant since = made.isAfter(began) ? made : began;
             if (!trouble.passes() || now.isAfter(since.plus(PATIENCE))) {

@@ -27,6 +27,16 @@ class TriesTest {
     }
 
     @Test
+    void interruptedWorkHasNotFailed() {
+        Thread.currentThread().interrupt();
+        try {
+            assertThatThrownBy(() -> attempt(MADE)).isInstanceOf(Waiting.class);
+        } finally {
+            assertThat(Thread.interrupted()).isTrue();
+        }
+    }
+
+    @Test
     void anOutageOfTheOperatorWasNoTry() {
         assertThat(attempt(MADE)).isEqualTo("Busy");
         assertThatThrownBy(() -> attempt(NOW.minusSeconds(60))).isInstanceOf(Waiting.class);

@@ -116,6 +116,9 @@ final class DataRestoration {
         try {
             work.run();
         } catch (IOException | BackupException | KubernetesClientException e) {
+            if (Thread.currentThread().isInterrupted()) {
+                throw new BackupException("Interrupted", "interrupted while " + path + " was restored", e);
+            }
             tally.add(path.toString(), Done.Failed, Trouble.describe(e));
         }
     }
