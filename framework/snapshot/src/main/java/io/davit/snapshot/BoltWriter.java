@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes a bbolt database from sorted entries, each page once: it has no free pages, as after a defragmentation.
@@ -66,12 +67,12 @@ public final class BoltWriter implements Closeable {
         return new Bucket(name);
     }
 
-    /** All pages that are as far from the leaves. */
+    /** All pages that are as far from the leaves. Only the last one is in memory. */
     private final class Level {
 
         private final int type;
         private final List<Element> open = new ArrayList<>();
-        private final List<Element> written = new ArrayList<>();
+        private @Nullable Level above;
         private int size = Page.HEADER;
 
         Level(int type) {
@@ -86,26 +87,19 @@ public final class BoltWriter implements Closeable {
             size += element.size();
         }
 
-        private void write() throws IOException {
-            byte[] first = open.isEmpty() ? new byte[0] : open.getFirst().key();
-            written.add(new Element(first, new byte[0], writePage(type, open, size), 0));
+        /** Writes the open page, and returns the level that refers to it. */
+        private Level write() throws IOException {
+            Level parent = above == null ? new Level(Page.BRANCH) : above;
+            above = parent;
+            parent.add(new Element(open.getFirst().key(), new byte[0], writePage(type, open, size), 0));
             open.clear();
             size = Page.HEADER;
+            return parent;
         }
 
         /** Writes what is left, and the branches above. Returns the page at the top. */
         long finish() throws IOException {
-            if (!open.isEmpty() || written.isEmpty()) {
-                write();
-            }
-            if (written.size() == 1) {
-                return written.getFirst().page();
-            }
-            Level above = new Level(Page.BRANCH);
-            for (Element page : written) {
-                above.add(page);
-            }
-            return above.finish();
+            return above == null ? writePage(type, open, size) : write().finish();
         }
     }
 

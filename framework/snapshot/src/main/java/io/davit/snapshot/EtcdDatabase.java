@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -102,6 +103,30 @@ public final class EtcdDatabase implements Closeable {
         List<KeyValue> sorted = new ArrayList<>(live.values());
         sorted.sort((a, b) -> Arrays.compareUnsigned(a.rawKey(), b.rawKey()));
         return sorted;
+    }
+
+    /**
+     * The last write of each key that existed at a revision: those that compaction keeps. It needs a bounded part of the heap, however many keys there are.
+     *
+     * @return their positions, from 0, among the entries of the bucket {@code key} that have a value
+     */
+    public BitSet currentWrites(long revision) {
+        return currentWrites(revision, new KeyStates());
+    }
+
+    BitSet currentWrites(long revision, KeyStates states) {
+        BitSet current = new BitSet();
+        do {
+            Writes writes = new Writes(new Pages(file));
+            for (int position = 0; writes.next() && writes.revision() <= revision; position++) {
+                int place = states.find(writes.read().rawKey());
+                if (place != KeyStates.OTHER_PASS) {
+                    states.set(place, position, writes.isDeletion() ? 0 : 1);
+                }
+            }
+            states.forEachLive(position -> current.set((int) position));
+        } while (states.nextPass());
+        return current;
     }
 
     /** The leases that had been granted and not revoked, in the order of their numbers. */

@@ -16,19 +16,29 @@ final class History {
 
     static void check(SnapshotFile file, Writes writes) {
         History history = new History(file, Writes.compacted(new Pages(file)));
+        history.check(writes);
+        while (history.states.nextPass()) {
+            history.check(new Writes(new Pages(file)));
+        }
+    }
+
+    private void check(Writes writes) {
         while (writes.next()) {
             long revision = writes.revision();
             KeyValue write = writes.read();
             if (writes.isDeletion()) {
-                history.delete(revision, write);
+                delete(revision, write);
             } else {
-                history.put(revision, write);
+                put(revision, write);
             }
         }
     }
 
     private void delete(long revision, KeyValue write) {
         int state = states.find(write.rawKey());
+        if (state == KeyStates.OTHER_PASS) {
+            return;
+        }
         boolean existed = states.isKnown(state) ? states.version(state) > 0 : revision <= compacted;
         if (!existed) {
             throw wrong(revision, write, "deletes a key that did not exist");
@@ -50,6 +60,9 @@ final class History {
             throw wrong(revision, write, "cannot be version " + version + " of a key created at revision " + created);
         }
         int state = states.find(write.rawKey());
+        if (state == KeyStates.OTHER_PASS) {
+            return;
+        }
         boolean follows;
         if (!states.isKnown(state)) {
             follows = version == 1 || revision <= compacted;

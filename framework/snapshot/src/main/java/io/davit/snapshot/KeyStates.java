@@ -1,28 +1,74 @@
 package io.davit.snapshot;
 
+import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.Deque;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.LongConsumer;
 
 /**
  * The last version of each key, in 24 bytes a key and some room: millions fit where the keys themselves would not. Keys are told apart by 64 bits that are
  * computed anew in each process, so that nobody can choose two with the same.
+ *
+ * <p>Memory is bounded. When the table is full it drops half of the keys, by their hash, and leaves them to a {@linkplain #nextPass later pass} over the
+ * same writes.
  */
 final class KeyStates {
 
+    /** The place of keys that belong to another pass. */
+    static final int OTHER_PASS = -1;
+
     private static final long UNKNOWN = -1;
+    private static final int SLOT_BYTES = 3 * Long.BYTES;
+    private static final int INITIAL_SLOTS = 1024;
+
+    /** The keys whose hashes have these bits under the mask. */
+    private record Partition(long mask, long bits) {
+        boolean contains(long hash) {
+            return (hash & mask) == bits;
+        }
+    }
 
     private final long seed = ThreadLocalRandom.current().nextLong();
-    private long[] hashes = new long[1024];
-    private long[] created = new long[1024];
-    private long[] versions = unknown(1024);
+    private final long maxSlots;
+    private final Deque<Partition> remaining = new ArrayDeque<>();
+    private Partition partition = new Partition(0, 0);
+    private long[] hashes = new long[INITIAL_SLOTS];
+    private long[] created = new long[INITIAL_SLOTS];
+    private long[] versions = unknown(INITIAL_SLOTS);
     private int size;
 
-    /** The place of a key, until the next one is looked for. */
+    /** Uses a fifth of the heap at most, and twice that while it is rebuilt. */
+    KeyStates() {
+        this(Math.min(Runtime.getRuntime().maxMemory() / 5 / SLOT_BYTES, 1 << 30));
+    }
+
+    KeyStates(long maxSlots) {
+        this.maxSlots = maxSlots;
+    }
+
+    /** The place of a key, until the next one is looked for; or {@link #OTHER_PASS}. */
     int find(byte[] key) {
         if (size > hashes.length / 4 * 3) {
-            grow();
+            if (hashes.length * 2L <= maxSlots) {
+                rebuild(hashes.length * 2);
+            } else {
+                split();
+            }
         }
-        return find(hash(key));
+        long hash = hash(key);
+        return partition.contains(hash) ? find(hash) : OTHER_PASS;
+    }
+
+    /** Forgets all keys and selects the next ones; false when every key has had its pass. */
+    boolean nextPass() {
+        if (remaining.isEmpty()) {
+            return false;
+        }
+        partition = remaining.pop();
+        Arrays.fill(versions, UNKNOWN);
+        size = 0;
+        return true;
     }
 
     boolean isKnown(int place) {
@@ -46,6 +92,15 @@ final class KeyStates {
         versions[place] = version;
     }
 
+    /** Passes on {@link #created} of each key of this pass that is not deleted. */
+    void forEachLive(LongConsumer action) {
+        for (int place = 0; place < versions.length; place++) {
+            if (versions[place] > 0) {
+                action.accept(created[place]);
+            }
+        }
+    }
+
     private int find(long hash) {
         int place = (int) hash & (hashes.length - 1);
         while (versions[place] != UNKNOWN && hashes[place] != hash) {
@@ -55,18 +110,25 @@ final class KeyStates {
         return place;
     }
 
-    private void grow() {
+    /** By the high bits: the low ones are the place. */
+    private void split() {
+        long bit = Long.highestOneBit(~partition.mask());
+        remaining.push(new Partition(partition.mask() | bit, partition.bits() | bit));
+        partition = new Partition(partition.mask() | bit, partition.bits());
+        rebuild(hashes.length);
+    }
+
+    private void rebuild(int slots) {
         long[] oldHashes = hashes;
         long[] oldCreated = created;
         long[] oldVersions = versions;
-        hashes = new long[oldHashes.length * 2];
-        created = new long[hashes.length];
-        versions = unknown(hashes.length);
+        hashes = new long[slots];
+        created = new long[slots];
+        versions = unknown(slots);
+        size = 0;
         for (int i = 0; i < oldHashes.length; i++) {
-            if (oldVersions[i] != UNKNOWN) {
-                int place = find(oldHashes[i]);
-                created[place] = oldCreated[i];
-                versions[place] = oldVersions[i];
+            if (oldVersions[i] != UNKNOWN && partition.contains(oldHashes[i])) {
+                set(find(oldHashes[i]), oldCreated[i], oldVersions[i]);
             }
         }
     }

@@ -1,20 +1,11 @@
 package io.davit.etcd.datadir;
 
-import com.google.protobuf.CodedInputStream;
-import io.davit.etcd.member.EtcdException;
-import io.davit.etcd.member.EtcdException.Reason;
 import io.davit.etcd.member.Hashed;
 import io.davit.snapshot.EtcdDatabase;
 import io.davit.snapshot.RevisionKey;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.Map;
-import java.util.Set;
+import java.util.BitSet;
 import java.util.zip.CRC32C;
 
 /**
@@ -30,13 +21,15 @@ public record RevisionHash(int hash, long writes) {
 
     /** @param like what etcd has hashed */
     public static RevisionHash of(EtcdDatabase database, Hashed like) throws IOException {
-        Set<Long> kept = kept(database, like.revision());
+        BitSet kept = like.compactedRevision() > 0 ? database.currentWrites(like.revision()) : new BitSet();
         CRC32C hash = new CRC32C();
         long[] writes = {0};
+        int[] position = {0};
         hash.update(KEYS.getBytes(StandardCharsets.US_ASCII));
         database.each(KEYS, (name, value) -> {
             RevisionKey at = RevisionKey.read(name);
-            boolean counts = at.revision() > like.compactedRevision() || kept.isEmpty() || kept.contains(number(at));
+            boolean current = value.length > 0 && kept.get(position[0]++);
+            boolean counts = at.revision() > like.compactedRevision() || kept.isEmpty() || current;
             if (at.revision() <= like.revision() && counts) {
                 hash.update(name);
                 hash.update(value);
@@ -44,45 +37,5 @@ public record RevisionHash(int hash, long writes) {
             }
         });
         return new RevisionHash((int) hash.getValue(), writes[0]);
-    }
-
-    /** The last writes of all keys that were there at the revision: compaction leaves them. */
-    private static Set<Long> kept(EtcdDatabase database, long until) throws IOException {
-        MessageDigest digest = sha256();
-        Map<Long, Long> last = new HashMap<>();
-        database.each(KEYS, (name, value) -> {
-            RevisionKey at = RevisionKey.read(name);
-            if (at.revision() <= until && value.length > 0) {
-                long key = ByteBuffer.wrap(digest.digest(key(value))).getLong();
-                if (at.deletion()) {
-                    last.remove(key);
-                } else {
-                    last.put(key, number(at));
-                }
-            }
-        });
-        return new HashSet<>(last.values());
-    }
-
-    /** Tells writes apart in little memory: transactions have far fewer than a million. */
-    private static long number(RevisionKey at) {
-        return (at.revision() << 20) + at.place();
-    }
-
-    /** The first field of what etcd keeps for a write. */
-    private static byte[] key(byte[] keyValue) throws IOException {
-        CodedInputStream in = CodedInputStream.newInstance(keyValue);
-        if (in.readTag() != 10) {
-            throw new EtcdException(Reason.Damaged, "a write in the snapshot names no key");
-        }
-        return in.readByteArray();
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
-        }
     }
 }
