@@ -37,6 +37,11 @@ public final class Chain {
     /** How large merged links become, in bytes. */
     private static final int LARGE = 8 << 20;
 
+    /** How many links are read at once, and so held in memory. Merged ones are larger. */
+    private static final int READ_AHEAD = 8;
+
+    private static final int MERGED_READ_AHEAD = 2;
+
     private static final int TRIES = 5;
 
     /** Where two have written at once, the link that leads on from a revision is among so many before it. */
@@ -94,7 +99,7 @@ public final class Chain {
     }
 
     /** There may be thousands, and each takes a while to come from afar: the next ones are on their way already. */
-    private static Iterable<Optional<Link>> read(List<Place> places) {
+    private Iterable<Optional<Link>> read(List<Place> places) {
         return () -> new Iterator<>() {
             private int next;
             private Iterator<Optional<byte[]>> ofOneJournal = Collections.emptyIterator();
@@ -110,6 +115,7 @@ public final class Chain {
                     Journal journal = places.get(next).journal();
                     ofOneJournal = journal.read(places.subList(next, places.size()).stream()
                                     .takeWhile(place -> place.journal() == journal)
+                                    .limit(journal == merged ? MERGED_READ_AHEAD : READ_AHEAD)
                                     .map(Place::number)
                                     .toList())
                             .iterator();
@@ -188,7 +194,7 @@ public final class Chain {
     private record Part(Place place, long after) {}
 
     /** Its links are read once more when their changes are asked for: all of them would take much memory. */
-    private static final class Found implements Changes {
+    private final class Found implements Changes {
 
         private final List<Part> parts;
         private final long last;

@@ -12,6 +12,8 @@ import io.davit.snapshot.RevisionKey;
  */
 public record Change(RevisionKey at, ByteString keyValue) {
 
+    private static final int OVERHEAD = 200;
+
     /** @param place in the transaction, from 0 */
     static Change written(long revision, long place, ByteString keyValue) {
         return new Change(new RevisionKey(revision, place, false), keyValue);
@@ -21,6 +23,11 @@ public record Change(RevisionKey at, ByteString keyValue) {
         return new Change(
                 new RevisionKey(revision, place, true),
                 new Message().with(1, key).bytes());
+    }
+
+    /** About how many bytes of heap it takes. */
+    int size() {
+        return keyValue.size() + OVERHEAD;
     }
 
     public long revision() {

@@ -25,7 +25,13 @@ public final class ChangeRecorder implements AutoCloseable {
     /** For how long a member may be behind what another one has told. */
     private static final Duration BEHIND = Duration.ofSeconds(5);
 
-    private static final int LARGE = 4 << 20;
+    /** A link ends with the revision that makes it this large. */
+    private static final int LARGE = 2 << 20;
+
+    /** A revision must be in one link. Only the deletion of a range of very many keys can exceed this. */
+    private static final int MAX_LINK = 48 << 20;
+
+    private static final int MAX_KNOWN_LEASES = 10_000;
     private static final int DELETE = 1;
 
     /** A lease that is gone when it is asked for had little time left. */
@@ -41,6 +47,10 @@ public final class ChangeRecorder implements AutoCloseable {
     private long seen;
     private long place;
     private int size;
+
+    /** Whether more changes of the revision {@code seen} may follow in the next fragment. */
+    private boolean fragmented;
+
     private long since;
     private long heard = System.nanoTime();
 
@@ -81,7 +91,7 @@ public final class ChangeRecorder implements AutoCloseable {
             receive();
         } catch (EtcdException e) {
             // What etcd sent before it failed may exist nowhere else.
-            if (!changes.isEmpty()) {
+            if (e.reason() != Reason.Overtaken) {
                 write();
             }
             throw e;
@@ -92,7 +102,7 @@ public final class ChangeRecorder implements AutoCloseable {
     }
 
     private void receive() throws InterruptedException {
-        long left = changes.isEmpty() ? pause : pause - (System.nanoTime() - since);
+        long left = changes.isEmpty() || fragmented ? pause : pause - (System.nanoTime() - since);
         Optional<Message> answer = left > 0 ? watch.next(Duration.ofNanos(left)) : Optional.empty();
         if (answer.isPresent()) {
             heard = System.nanoTime();
@@ -104,12 +114,20 @@ public final class ChangeRecorder implements AutoCloseable {
             watch.askForProgress();
         }
         List<Message> events = answer.map(told -> told.messages(11)).orElse(List.of());
-        // First, because it can fail, and a revision must be recorded completely or not at all.
-        events.stream()
-                .map(event -> event.message(2).number(6))
-                .filter(lease -> lease != 0)
-                .forEach(lease -> leases.put(lease, known.computeIfAbsent(lease, this::ttl)));
+        if (known.size() > MAX_KNOWN_LEASES) {
+            known.clear();
+        }
+        // First, because it can fail.
+        for (Message event : events) {
+            long lease = event.message(2).number(6);
+            if (lease != 0 && !known.containsKey(lease)) {
+                known.put(lease, ttl(lease));
+            }
+        }
         events.forEach(this::take);
+        if (!events.isEmpty()) {
+            fragmented = answer.orElseThrow().isTrue(7);
+        }
     }
 
     /** An etcd that was restored from an old copy would be silent until it comes to this revision again, with other changes. */
@@ -133,6 +151,11 @@ public final class ChangeRecorder implements AutoCloseable {
                     "etcd at %s has told of revision %d after %d: changes in between are missing"
                             .formatted(member.endpoint(), revision, seen));
         }
+        if (revision != seen && size > LARGE) {
+            fragmented = false;
+            write();
+        }
+        fragmented = true;
         place = revision == seen ? place + 1 : 0;
         seen = revision;
         if (changes.isEmpty()) {
@@ -142,7 +165,17 @@ public final class ChangeRecorder implements AutoCloseable {
         boolean deletion = event.number(1) == DELETE;
         changes.add(
                 deletion ? Change.deleted(revision, place, keyValue.bytes(1)) : Change.written(revision, place, whole));
-        size += whole.size();
+        size += changes.getLast().size();
+        if (size > MAX_LINK) {
+            throw new EtcdException(
+                    Reason.Gap,
+                    "revision %d of etcd at %s changes too many keys to be recorded"
+                            .formatted(revision, member.endpoint()));
+        }
+        long lease = keyValue.number(6);
+        if (lease != 0) {
+            leases.put(lease, known.getOrDefault(lease, SHORT_LEASE));
+        }
     }
 
     private long ttl(long lease) {
@@ -150,16 +183,23 @@ public final class ChangeRecorder implements AutoCloseable {
         return seconds > 0 ? seconds : SHORT_LEASE;
     }
 
+    /** Writes the revisions that are complete. */
     private void write() {
-        if (!chain.add(new Link(written, seen, changes, leases))) {
+        long last = fragmented ? seen - 1 : seen;
+        if (last <= written) {
+            return;
+        }
+        List<Change> complete =
+                changes.stream().takeWhile(change -> change.revision() <= last).toList();
+        if (!chain.add(new Link(written, last, complete, leases))) {
             throw new EtcdException(
                     Reason.Overtaken,
                     "somebody else has kept the changes after revision %d already".formatted(written));
         }
-        written = seen;
-        changes = new ArrayList<>();
-        leases = new HashMap<>();
-        size = 0;
+        written = last;
+        changes = new ArrayList<>(changes.subList(complete.size(), changes.size()));
+        leases = changes.isEmpty() ? new HashMap<>() : leases;
+        size = changes.stream().mapToInt(Change::size).sum();
     }
 
     @Override

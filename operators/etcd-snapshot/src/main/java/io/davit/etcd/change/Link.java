@@ -1,6 +1,7 @@
 package io.davit.etcd.change;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
 import io.davit.etcd.member.Message;
 import io.davit.snapshot.RevisionKey;
 import java.util.ArrayList;
@@ -28,9 +29,9 @@ record Link(long after, long last, List<Change> changes, Map<Long, Long> leases)
         return new Link(links.getFirst().after(), links.getLast().last(), changes, leases);
     }
 
-    /** In bytes, about. */
+    /** About how many bytes of heap it takes. */
     int size() {
-        return changes.stream().mapToInt(change -> change.keyValue().size()).sum();
+        return changes.stream().mapToInt(Change::size).sum();
     }
 
     byte[] bytes() {
@@ -40,11 +41,11 @@ record Link(long after, long last, List<Change> changes, Map<Long, Long> leases)
                 new Message().with(1, ByteString.copyFrom(change.at().bytes())).with(2, change.keyValue())));
         leases.forEach(
                 (id, seconds) -> message.with(4, new Message().with(1, id).with(2, seconds)));
-        return message.bytes().toByteArray();
+        return message.toByteArray();
     }
 
     static Link read(byte[] bytes) {
-        Message message = Message.read(ByteString.copyFrom(bytes));
+        Message message = Message.read(UnsafeByteOperations.unsafeWrap(bytes));
         Map<Long, Long> leases = new TreeMap<>();
         message.messages(4).forEach(lease -> leases.put(lease.number(1), lease.number(2)));
         return new Link(

@@ -3,9 +3,9 @@ package io.davit.etcd.member;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.CodedOutputStream;
+import com.google.protobuf.UnsafeByteOperations;
 import com.google.protobuf.WireFormat;
 import io.davit.etcd.member.EtcdException.Reason;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -20,9 +20,11 @@ public final class Message {
     /** Numbers as {@link Long}, everything else as {@link ByteString}. */
     private final Map<Integer, List<Object>> fields = new TreeMap<>();
 
+    /** Its fields share the bytes instead of copying them. */
     public static Message read(ByteString bytes) {
         Message message = new Message();
         CodedInputStream in = bytes.newCodedInput();
+        in.enableAliasing(true);
         try {
             for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
                 int field = WireFormat.getTagFieldNumber(tag);
@@ -106,7 +108,12 @@ public final class Message {
 
     /** The message on the wire. */
     public ByteString bytes() {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        return UnsafeByteOperations.unsafeWrap(toByteArray());
+    }
+
+    /** The same in a new array. */
+    public byte[] toByteArray() {
+        byte[] bytes = new byte[size()];
         CodedOutputStream out = CodedOutputStream.newInstance(bytes);
         try {
             for (Map.Entry<Integer, List<Object>> field : fields.entrySet()) {
@@ -118,10 +125,21 @@ public final class Message {
                     }
                 }
             }
-            out.flush();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return ByteString.copyFrom(bytes.toByteArray());
+        return bytes;
+    }
+
+    private int size() {
+        int size = 0;
+        for (Map.Entry<Integer, List<Object>> field : fields.entrySet()) {
+            for (Object value : field.getValue()) {
+                size += value instanceof Long number
+                        ? CodedOutputStream.computeUInt64Size(field.getKey(), number)
+                        : CodedOutputStream.computeBytesSize(field.getKey(), (ByteString) value);
+            }
+        }
+        return size;
     }
 }

@@ -1,6 +1,7 @@
 package io.davit.etcd.member;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
 import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.MethodType;
 import java.io.IOException;
@@ -32,7 +33,7 @@ final class Methods {
         @Override
         public ByteString parse(InputStream stream) {
             try {
-                return ByteString.readFrom(stream);
+                return UnsafeByteOperations.unsafeWrap(stream.readAllBytes());
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }

@@ -19,6 +19,11 @@ public final class Watch implements AutoCloseable {
 
     private static final ByteString EVERYTHING = ByteString.copyFrom(new byte[1]);
 
+    /** Asks for responses no larger than etcd's {@code --max-request-bytes}. Otherwise one has up to 1,000 revisions, which may be gigabytes. */
+    private static final int FRAGMENT = 8;
+
+    private static final int MAX_RESPONSE_BYTES = 48 << 20;
+
     private final Member member;
     private final ClientCall<ByteString, ByteString> call;
 
@@ -34,7 +39,8 @@ public final class Watch implements AutoCloseable {
     Watch(Member member, Channel channel, long revision) {
         this.member = member;
         this.call = channel.newCall(
-                Methods.of("etcdserverpb.Watch", "Watch", MethodType.BIDI_STREAMING), CallOptions.DEFAULT);
+                Methods.of("etcdserverpb.Watch", "Watch", MethodType.BIDI_STREAMING),
+                CallOptions.DEFAULT.withMaxInboundMessageSize(MAX_RESPONSE_BYTES));
         call.start(
                 new ClientCall.Listener<>() {
                     @Override
@@ -49,8 +55,11 @@ public final class Watch implements AutoCloseable {
                 },
                 new Metadata());
         call.request(1);
-        Message everything =
-                new Message().with(1, EVERYTHING).with(2, EVERYTHING).with(3, revision);
+        Message everything = new Message()
+                .with(1, EVERYTHING)
+                .with(2, EVERYTHING)
+                .with(3, revision)
+                .with(FRAGMENT, 1);
         call.sendMessage(new Message().with(1, everything).bytes());
     }
 

@@ -76,6 +76,7 @@ class LeadersTest {
     }
 
     @Test
+    @SuppressWarnings("try") // etcd stops early
     void writesWhatItHasReceivedWhenEtcdStops() throws Exception {
         try (EtcdServer etcd = EtcdServer.start(folder);
                 Member member = Member.at(etcd.url(), null);

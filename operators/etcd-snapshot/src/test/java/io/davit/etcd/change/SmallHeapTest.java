@@ -1,0 +1,133 @@
+package io.davit.etcd.change;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.davit.etcd.copy.SnapshotCopies;
+import io.davit.etcd.copy.SnapshotFacts;
+import io.davit.etcd.member.Member;
+import io.davit.repository.DirectoryPlace;
+import io.davit.repository.Key;
+import io.davit.repository.Repository;
+import io.davit.repository.Run;
+import io.davit.repository.RunId;
+import io.davit.storage.etcd.EtcdServer;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.Base64;
+import java.util.Random;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Catches up with more changes than fit into the heap, merges them, and replays them to a snapshot that is as large. */
+@Tag("e2e")
+final class SmallHeapTest {
+
+    private static final String SERIES = "shop/etcd/main";
+    private static final int TRANSACTIONS = 100;
+
+    @Test
+    void recordsAndVerifiesMoreChangesThanFitIntoTheHeap(@TempDir Path folder) throws Exception {
+        Files.write(folder.resolve("key"), Key.random());
+        try (EtcdServer etcd = EtcdServer.start(folder)) {
+            try (Member member = Member.at(etcd.url(), null);
+                    Repository repository = repository(folder)) {
+                copies(repository, folder).take(member, new RunId(SERIES, "first"), "test", _ -> {});
+            }
+            // Three keys in a revision, so that fragments end in the middle of revisions.
+            Random random = new Random(1);
+            try (HttpClient http =
+                    HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
+                for (int i = 0; i < TRANSACTIONS; i++) {
+                    String body = "{\"success\": [%s, %s, %s]}"
+                            .formatted(put(i + "a", random), put(i + "b", random), put(i + "c", random));
+                    HttpRequest request = HttpRequest.newBuilder(URI.create(etcd.url() + "/v3/kv/txn"))
+                            .POST(HttpRequest.BodyPublishers.ofString(body))
+                            .build();
+                    assertThat(http.send(request, HttpResponse.BodyHandlers.ofString())
+                                    .body())
+                            .contains("\"succeeded\":true");
+                }
+            }
+
+            Path log = folder.resolve("operator.log");
+            Process process = new ProcessBuilder(
+                            ProcessHandle.current().info().command().orElseThrow(),
+                            "-Xmx112m",
+                            "-XX:+UseSerialGC",
+                            "-XX:+ExitOnOutOfMemoryError",
+                            "-cp",
+                            System.getProperty("java.class.path"),
+                            Operator.class.getName(),
+                            etcd.url(),
+                            folder.toString())
+                    .redirectErrorStream(true)
+                    .redirectOutput(log.toFile())
+                    .start();
+            try {
+                boolean ended = process.waitFor(5, TimeUnit.MINUTES);
+                assertThat(ended).as(Files.readString(log)).isTrue();
+            } finally {
+                process.destroyForcibly();
+            }
+            assertThat(Files.readString(log)).contains("passed: true, writes: " + 3 * TRANSACTIONS);
+        }
+    }
+
+    private static String put(String key, Random random) {
+        byte[] value = new byte[450_000];
+        random.nextBytes(value);
+        Base64.Encoder base64 = Base64.getEncoder();
+        return "{\"requestPut\": {\"key\": \"%s\", \"value\": \"%s\"}}"
+                .formatted(base64.encodeToString(key.getBytes(StandardCharsets.UTF_8)), base64.encodeToString(value));
+    }
+
+    private static Repository repository(Path folder) throws IOException {
+        return Repository.open(
+                new DirectoryPlace(folder.resolve("copies")),
+                Key.of(Files.readAllBytes(folder.resolve("key"))),
+                InstantSource.system());
+    }
+
+    private static SnapshotCopies copies(Repository repository, Path folder) {
+        return new SnapshotCopies(repository, folder.resolve("scratch"), InstantSource.system());
+    }
+
+    /** The process with the small heap. */
+    static final class Operator {
+
+        private Operator() {}
+
+        static void main(String... arguments) throws Exception {
+            Path folder = Path.of(arguments[1]);
+            try (Member member = Member.at(arguments[0], null);
+                    Repository repository = repository(folder)) {
+                SnapshotCopies copies = copies(repository, folder);
+                Run first = repository.runs(SERIES).getFirst();
+                Chain chain = SnapshotCopies.chain(repository, first);
+                long end = member.status().revision();
+                try (ChangeRecorder recorder = new ChangeRecorder(
+                        member, chain, SnapshotFacts.of(first).revision())) {
+                    while (recorder.written() < end) {
+                        recorder.goOn();
+                    }
+                }
+                System.out.println("recorded");
+                chain.merge();
+                System.out.println("merged");
+                Run second = copies.take(member, new RunId(SERIES, "second"), "test", _ -> {});
+                var result = copies.proveChanges(first, second);
+                System.out.println("passed: " + result.passed() + ", writes: " + result.compared());
+            }
+            System.exit(0);
+        }
+    }
+}
