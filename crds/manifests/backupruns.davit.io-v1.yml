@@ -123,6 +123,10 @@ spec:
               progress:
                 description: What it does now, or what became of it.
                 type: string
+              restarts:
+                description: How often the operator stopped while it worked on the run. The third time fails the run.
+                format: int32
+                type: integer
               revision:
                 description: The revision of the cluster that all objects are from, if they are from one.
                 type: string
@@ -138,6 +142,22 @@ spec:
                 description: By how many bytes the location has grown.
                 format: int64
                 type: integer
+              unrestorable:
+                description: How many objects could not be recreated during verification. The others can be restored.
+                format: int64
+                type: integer
+              unrestorableObjects:
+                description: The first hundred of them.
+                items:
+                  properties:
+                    cause:
+                      description: Why it was rejected, or the fields that differ.
+                      type: string
+                    object:
+                      description: Such as deployments.apps/shop/web.
+                      type: string
+                  type: object
+                type: array
               verification:
                 description: What became of restoring the copy for a test.
                 properties:

@@ -185,6 +185,10 @@ spec:
               progress:
                 description: What happens now, or what became of it.
                 type: string
+              restarts:
+                description: How often the operator stopped while it worked on the restore. The third time fails it.
+                format: int32
+                type: integer
               revision:
                 description: The last revision of the lost cluster that is back.
                 format: int64

@@ -213,6 +213,10 @@ spec:
               progress:
                 description: What it does now, or what became of it.
                 type: string
+              restarts:
+                description: How often the operator stopped while it worked on the Restore. The third time fails it.
+                format: int32
+                type: integer
               run:
                 description: The BackupRun that is restored.
                 type: string

@@ -144,6 +144,10 @@ spec:
               progress:
                 description: What happens now, or what became of it.
                 type: string
+              restarts:
+                description: How often the operator stopped while it worked on the snapshot. The third time fails it.
+                format: int32
+                type: integer
               revision:
                 description: The last revision of etcd that is in it.
                 format: int64

@@ -112,5 +112,28 @@ public class EtcdRestore extends CustomResource<EtcdRestore.Spec, EtcdRestore.St
             Instant completionTime,
 
             @JsonPropertyDescription("Why it was given up, if it was.") @Nullable
-            Failure failure) {}
+            Failure failure,
+
+            @JsonPropertyDescription(
+                    "How often the operator stopped while it worked on the restore. The third time fails it.")
+            @Nullable
+            Integer restarts) {
+
+        /** One without restarts. */
+        public Status(
+                @Nullable String progress,
+                @Nullable String snapshot,
+                @Nullable Long revision,
+                @Nullable List<String> members,
+                @Nullable Instant completionTime,
+                @Nullable Failure failure) {
+            this(progress, snapshot, revision, members, completionTime, failure, null);
+        }
+
+        /** The same with this number of restarts. */
+        public Status withRestarts(int count) {
+            return new Status(
+                    progress, snapshot, revision, members, completionTime, failure, count == 0 ? null : count);
+        }
+    }
 }

@@ -67,5 +67,50 @@ public class EtcdSnapshot extends CustomResource<EtcdSnapshot.Spec, EtcdSnapshot
             BackupRun.@Nullable Verification verification,
 
             @JsonPropertyDescription("Why there is none, if it was given up.") @Nullable
-            Failure failure) {}
+            Failure failure,
+
+            @JsonPropertyDescription(
+                    "How often the operator stopped while it worked on the snapshot. The third time fails it.")
+            @Nullable
+            Integer restarts) {
+
+        /** One without restarts. */
+        public Status(
+                @Nullable String progress,
+                @Nullable Instant startTime,
+                @Nullable Instant completionTime,
+                @Nullable Long revision,
+                @Nullable Long bytes,
+                @Nullable Long storedBytes,
+                @Nullable String endpoint,
+                BackupRun.@Nullable Verification verification,
+                @Nullable Failure failure) {
+            this(
+                    progress,
+                    startTime,
+                    completionTime,
+                    revision,
+                    bytes,
+                    storedBytes,
+                    endpoint,
+                    verification,
+                    failure,
+                    null);
+        }
+
+        /** The same with this number of restarts. */
+        public Status withRestarts(int count) {
+            return new Status(
+                    progress,
+                    startTime,
+                    completionTime,
+                    revision,
+                    bytes,
+                    storedBytes,
+                    endpoint,
+                    verification,
+                    failure,
+                    count == 0 ? null : count);
+        }
+    }
 }

@@ -1,5 +1,6 @@
 package io.davit.etcd;
 
+import io.davit.copies.Trouble;
 import io.davit.crds.etcd.EtcdMaintenance;
 import io.davit.etcd.maintenance.Upkeep;
 import io.davit.etcd.member.EtcdException;
@@ -8,7 +9,6 @@ import io.davit.operator.External;
 import io.davit.operator.Operator;
 import io.davit.operator.Progress;
 import io.davit.operator.Reported;
-import io.davit.operator.Waiting;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.time.Duration;
 import java.time.Instant;
@@ -60,7 +60,7 @@ public final class EtcdMaintenances {
                     result.members().stream().map(EtcdMaintenances::tell).toList(),
                     result.defragmented() == 0 ? last : clock.instant().truncatedTo(ChronoUnit.SECONDS));
         } catch (EtcdException e) {
-            throw Taking.translated(e);
+            throw Taking.logged(e, maintenance);
         } finally {
             members.forEach(Member::close);
         }
@@ -73,9 +73,11 @@ public final class EtcdMaintenances {
             return;
         }
         full.add(uid);
-        throw new Waiting(
+        throw new Trouble(
                         "QuotaTooSmall",
-                        "etcd has reached its quota, and nearly all of its database is in use: raise --quota-backend-bytes, or delete objects")
+                        "etcd has reached its quota, and nearly all of its database is in use: raise --quota-backend-bytes, or delete objects",
+                        true)
+                .retry(maintenance)
                 .retryAfter(PAUSE);
     }
 

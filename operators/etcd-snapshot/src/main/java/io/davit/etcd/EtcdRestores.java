@@ -1,5 +1,6 @@
 package io.davit.etcd;
 
+import io.davit.copies.Restarts;
 import io.davit.copies.Tries;
 import io.davit.copies.Trouble;
 import io.davit.crds.backup.Failure;
@@ -26,6 +27,7 @@ public final class EtcdRestores {
     private final Replacing replacing;
     private final InstantSource clock;
     private final Instant began;
+    private final Restarts restarts = new Restarts();
 
     EtcdRestores(Rebuilding rebuilding, Replacing replacing, InstantSource clock) {
         this.rebuilding = rebuilding;
@@ -40,14 +42,27 @@ public final class EtcdRestores {
         if (before != null && (before.completionTime() != null || before.failure() != null)) {
             return before;
         }
-        return restore.getSpec().etcd() == null
-                ? Tries.of(
-                        restore,
-                        began,
-                        clock.instant(),
-                        () -> completed(rebuilding.rebuild(restore, progress::report)),
-                        trouble -> failed(before, trouble))
-                : replaced(restore);
+        return restore.getSpec().etcd() == null ? rebuilt(restore, progress) : replaced(restore);
+    }
+
+    private EtcdRestore.Status rebuilt(EtcdRestore restore, Progress<EtcdRestore.Status> progress) {
+        EtcdRestore.Status before = restore.getStatus();
+        String step = before == null ? null : before.progress();
+        int count = restarts.count(restore, before == null ? null : before.restarts(), step);
+        EtcdRestore.Status result = Tries.of(
+                restore,
+                began,
+                clock.instant(),
+                () -> {
+                    if (count >= Restarts.LIMIT) {
+                        throw Restarts.exceeded(count, step);
+                    }
+                    return completed(
+                            rebuilding.rebuild(restore, status -> progress.report(status.withRestarts(count))));
+                },
+                trouble -> failure(before, trouble));
+        restarts.forget(restore);
+        return result.withRestarts(count);
     }
 
     /** It waits for whoever starts the new member, however long that takes. */
@@ -60,9 +75,10 @@ public final class EtcdRestores {
         } catch (IOException | RuntimeException e) {
             Trouble trouble = Trouble.of(e);
             if (trouble.passes()) {
-                throw new Waiting(trouble.reason(), trouble.message());
+                throw trouble.retry(restore);
             }
-            return failed(restore.getStatus(), trouble);
+            trouble.logFailure(restore);
+            return failure(restore.getStatus(), trouble);
         }
     }
 
@@ -75,7 +91,7 @@ public final class EtcdRestores {
                 status.progress(), status.snapshot(), status.revision(), status.members(), now(), null);
     }
 
-    private EtcdRestore.Status failed(EtcdRestore.@Nullable Status before, Trouble trouble) {
+    private EtcdRestore.Status failure(EtcdRestore.@Nullable Status before, Trouble trouble) {
         Failure failure = new Failure(now(), trouble.reason(), trouble.message());
         String progress = "failed: " + trouble.message();
         return before == null
@@ -84,11 +100,21 @@ public final class EtcdRestores {
                         progress, before.snapshot(), before.revision(), before.members(), null, failure);
     }
 
-    /** Whether the EtcdRestore is {@code Ready}: the members are back, or can be started. */
+    /** Keeps a restore that failed from being {@code Ready}. The message of the condition starts with the name of this method. */
     @External(keep = true, every = "1d")
-    void success(EtcdRestore resource, EtcdRestore.Status restore) {
+    void failed(EtcdRestore resource, EtcdRestore.Status restore) {
         if (restore.failure() != null) {
             throw new Stalled(restore.failure().reason(), restore.failure().message());
+        }
+    }
+
+    /** Adds to the conditions that the operator has restarted during the work. */
+    @External(keep = true, every = "1d")
+    void restarted(EtcdRestore resource, Optional<EtcdRestore.Status> restore) {
+        Optional<Integer> count = restore.filter(status -> status.completionTime() == null && status.failure() == null)
+                .map(EtcdRestore.Status::restarts);
+        if (count.isPresent()) {
+            throw Restarts.notice(count.get());
         }
     }
 

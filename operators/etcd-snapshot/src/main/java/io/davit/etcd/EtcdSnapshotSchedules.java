@@ -158,8 +158,7 @@ public final class EtcdSnapshotSchedules {
         try {
             expiry.tidy(schedule);
         } catch (RepositoryException | BackupException e) {
-            Trouble trouble = Trouble.of(e);
-            throw new Waiting(trouble.reason(), trouble.message());
+            throw Trouble.of(e).retry(schedule);
         }
     }
 
@@ -176,7 +175,7 @@ public final class EtcdSnapshotSchedules {
                 .ifPresent(last -> {
                     throw new Waiting(
                                     "SnapshotFailed",
-                                    "EtcdSnapshot %s is not good: %s"
+                                    "EtcdSnapshot %s failed: %s"
                                             .formatted(
                                                     name(last),
                                                     SnapshotStatus.verified(last.getStatus())

@@ -1,5 +1,6 @@
 package io.davit.etcd;
 
+import io.davit.copies.Restarts;
 import io.davit.crds.etcd.EtcdSnapshot;
 import io.davit.operator.External;
 import io.davit.operator.Operator;
@@ -35,14 +36,24 @@ public final class EtcdSnapshots {
         return status;
     }
 
-    /** Whether the snapshot is {@code Ready}: only one that is known to be good is. */
+    /** Keeps a snapshot that failed from being {@code Ready}. The message of the condition starts with the name of this method. */
     @External(keep = true, every = "1d")
-    void success(EtcdSnapshot snapshot, EtcdSnapshot.Status take) {
+    void failed(EtcdSnapshot snapshot, EtcdSnapshot.Status take) {
         if (take.failure() != null) {
             throw new Stalled(take.failure().reason(), take.failure().message());
         }
         if (take.verification() != null && !take.verification().passed()) {
             throw new Stalled("Different", take.verification().message());
+        }
+    }
+
+    /** Adds to the conditions that the operator has restarted during the work. */
+    @External(keep = true, every = "1d")
+    void restarted(EtcdSnapshot snapshot, Optional<EtcdSnapshot.Status> take) {
+        Optional<Integer> count = take.filter(status -> status.completionTime() == null && status.failure() == null)
+                .map(EtcdSnapshot.Status::restarts);
+        if (count.isPresent()) {
+            throw Restarts.notice(count.get());
         }
     }
 

@@ -13,7 +13,6 @@ import io.davit.etcd.copy.SnapshotFacts;
 import io.davit.etcd.member.EtcdException;
 import io.davit.etcd.member.EtcdException.Reason;
 import io.davit.etcd.member.Member;
-import io.davit.operator.Waiting;
 import io.davit.operator.runtime.watch.Key;
 import io.davit.repository.Repository;
 import io.davit.repository.RepositoryException;
@@ -105,7 +104,7 @@ final class Following {
         } catch (EtcdException | RepositoryException | BackupException e) {
             // Until it goes on, changes are in etcd alone.
             Trouble trouble = Taking.trouble(e);
-            throw new Waiting(trouble.reason(), trouble.message()).retryAfter(trouble.passes() ? SOON : LOOK);
+            throw trouble.retry(schedule).retryAfter(trouble.passes() ? SOON : LOOK);
         }
     }
 
@@ -121,7 +120,9 @@ final class Following {
             return needsSnapshot(snapshot, "etcd has another history since the last snapshot");
         }
         long end = chain.end().orElse(0L);
-        for (long start : end > 0 && end != snapshot ? new long[] {end, snapshot} : new long[] {snapshot}) {
+        String lost = "";
+        for (long start :
+                end > 0 && end < snapshot ? new long[] {end, snapshot} : new long[] {Math.max(end, snapshot)}) {
             try (ChangeRecorder recorder = new ChangeRecorder(member, chain, start)) {
                 return follow(schedule, settings, recorder, chain, progress);
             } catch (EtcdException e) {
@@ -132,10 +133,14 @@ final class Following {
                 if (e.reason() != Reason.Compacted && e.reason() != Reason.Gap) {
                     throw e;
                 }
-                LOG.warn("The changes of etcd after revision {} are lost: {}", start, e.getMessage());
+                lost = String.valueOf(e.getMessage());
+                LOG.warn(
+                        "Cannot record the etcd changes that follow revision {}: {}",
+                        chain.end().orElse(start),
+                        lost);
             }
         }
-        return needsSnapshot(Math.max(end, snapshot), "etcd has compacted changes before they were kept");
+        return needsSnapshot(Math.max(chain.end().orElse(0L), snapshot), lost);
     }
 
     private Followed needsSnapshot(@Nullable Long restorable, String why) {

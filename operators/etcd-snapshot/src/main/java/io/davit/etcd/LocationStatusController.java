@@ -7,6 +7,7 @@ import io.davit.copies.Trouble;
 import io.davit.copies.location.Locations;
 import io.davit.crds.backup.BackupLocation;
 import io.davit.operator.RbacRule;
+import io.davit.operator.Waiting;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.Kind;
 import io.davit.operator.runtime.api.ObservedMeta;
@@ -102,8 +103,9 @@ public final class LocationStatusController implements Controller {
         try {
             status = locations.check(location);
         } catch (RuntimeException e) {
-            Trouble trouble = Trouble.of(e);
-            problems = List.of(new Problem(null, Problem.Severity.WAITING, trouble.reason(), trouble.message()));
+            Waiting waiting = Trouble.of(e).retry(location);
+            problems =
+                    List.of(new Problem(null, Problem.Severity.WAITING, waiting.reason(), Trouble.describe(waiting)));
         }
         new StatusWriter<>(cluster.api(), KIND, MANAGER).write(location, status, List.of(), problems, cluster.now());
         return problems.isEmpty();

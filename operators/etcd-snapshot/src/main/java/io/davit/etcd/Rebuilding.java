@@ -123,10 +123,13 @@ final class Rebuilding {
                 .findFirst()
                 .orElseThrow(() -> new EtcdException(
                         Reason.NoSnapshot,
-                        "the location has no %s of %s that fits: see davit etcd list"
+                        "the location has no %s of %s%s: see davit etcd list"
                                 .formatted(
                                         named == null ? "verified snapshot" : "snapshot " + named,
-                                        Series.shown(series))));
+                                        Series.shown(series),
+                                        spec.toRevision() == null
+                                                ? ""
+                                                : " at or before revision " + spec.toRevision())));
     }
 
     private static EtcdRestore.Status status(String progress, Run run, Optional<Long> revision, List<String> members) {

@@ -1,5 +1,6 @@
 package io.davit.etcd;
 
+import io.davit.copies.Restarts;
 import io.davit.copies.Tries;
 import io.davit.copies.Trouble;
 import io.davit.copies.location.Locations;
@@ -22,6 +23,7 @@ import io.davit.repository.RepositoryException.Reason;
 import io.davit.repository.Run;
 import io.davit.repository.RunId;
 import io.davit.repository.Verification;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -45,6 +47,8 @@ final class Taking {
 
     private static final Logger LOG = LoggerFactory.getLogger(Taking.class);
 
+    private static final String QUEUED = "waits for other snapshots";
+
     /** Files may be damaged long after they were written. */
     private static final Duration GOOD_FOR = Duration.ofDays(7);
 
@@ -54,6 +58,7 @@ final class Taking {
     private final Path scratch;
     private final InstantSource clock;
     private final Instant began;
+    private final Restarts restarts = new Restarts();
 
     /** Each snapshot needs room for two databases while it is restored for a test. */
     private final Semaphore turn;
@@ -97,15 +102,25 @@ final class Taking {
         if (before != null && before.failure() != null) {
             return before;
         }
+        int recorded = before == null ? 0 : Objects.requireNonNullElse(before.restarts(), 0);
         if (SnapshotStatus.hasEnded(snapshot)) {
-            return retold(snapshot, progress);
+            return retold(snapshot, progress).withRestarts(recorded);
         }
-        return Tries.of(
+        String step = before == null || QUEUED.equals(before.progress()) ? null : before.progress();
+        int count = restarts.count(snapshot, recorded, step);
+        EtcdSnapshot.Status result = Tries.of(
                 snapshot,
                 began,
                 clock.instant(),
-                () -> inTurn(snapshot, progress),
+                () -> {
+                    if (count >= Restarts.LIMIT) {
+                        throw Restarts.exceeded(count, step);
+                    }
+                    return inTurn(snapshot, status -> progress.accept(status.withRestarts(count)));
+                },
                 trouble -> SnapshotStatus.failed(new Failure(clock.instant(), trouble.reason(), trouble.message())));
+        restarts.forget(snapshot);
+        return result.withRestarts(count);
     }
 
     /** What a complete snapshot is like today. Trouble on the way says nothing about it: there will be another look. */
@@ -117,7 +132,7 @@ final class Taking {
                     "EtcdSnapshot {}/{} was not tested again: {}",
                     snapshot.getMetadata().getNamespace(),
                     snapshot.getMetadata().getName(),
-                    e.getMessage());
+                    Trouble.describe(e));
             if (e instanceof InterruptedException) {
                 Thread.currentThread().interrupt();
             }
@@ -131,7 +146,7 @@ final class Taking {
             throws IOException, InterruptedException {
         if (!turn.tryAcquire()) {
             if (!SnapshotStatus.hasEnded(snapshot)) {
-                progress.accept(SnapshotStatus.of("waits for other snapshots"));
+                progress.accept(SnapshotStatus.of(QUEUED));
             }
             turn.acquire();
         }
@@ -157,6 +172,9 @@ final class Taking {
                     proveChanges(repository, copies, copy);
                 }
                 copy = repository.run(copy.id()).orElse(copy);
+                copy.verification()
+                        .filter(result -> !result.passed())
+                        .ifPresent(result -> new Trouble("Different", result.message(), false).logFailure(snapshot));
             }
             return SnapshotStatus.of(copy);
         } catch (EtcdException e) {
@@ -222,6 +240,16 @@ final class Taking {
         return trouble.passes()
                 ? new Waiting(trouble.reason(), trouble.message())
                 : new Stalled(trouble.reason(), trouble.message());
+    }
+
+    /** The same for work that {@link Tries} does not log. */
+    static RuntimeException logged(EtcdException e, HasMetadata resource) {
+        Trouble trouble = trouble(e);
+        if (trouble.passes()) {
+            return trouble.retry(resource);
+        }
+        trouble.logFailure(resource);
+        return translated(e);
     }
 
     private boolean isProven(Run copy) {

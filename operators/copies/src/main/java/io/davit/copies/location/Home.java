@@ -23,7 +23,7 @@ public record Home(@Nullable Path root, @Nullable Path keyFile) {
             throw new BackupException(
                     "NoLocation",
                     "the operator has no place of its own for backups: name a BackupLocation in spec.locationRef,"
-                            + " or set davit.backup.directory");
+                            + " or set davit.backup.directory (davit.etcd-snapshot.directory for the etcd snapshot operator)");
         }
         return root;
     }

@@ -62,7 +62,7 @@ public final class Member implements AutoCloseable {
         URI uri = EtcdUrl.read(endpoint)
                 .orElseThrow(() -> new EtcdException(
                         Reason.InvalidEndpoint,
-                        "'%s' is no client URL such as https://10.0.0.1:2379".formatted(endpoint)));
+                        "'%s' is not a client URL such as https://10.0.0.1:2379".formatted(endpoint)));
         boolean secured = uri.getScheme().equals("https");
         if (secured && tls == null) {
             throw new EtcdException(

@@ -36,7 +36,7 @@ class EtcdMaintenanceTest {
     void tellsOfAnEndpointThatIsNone(TestCluster cluster) {
         EtcdMaintenance wrong = cluster.apply(maintenance("wrong", "etcd.example.com"));
         assertThat(cluster.awaitReason(wrong, "InvalidEndpoint").getMessage())
-                .contains("'etcd.example.com' is no client URL");
+                .contains("'etcd.example.com' is not a client URL");
     }
 
     /** As it is when the objects of this very cluster are in the etcd that is full. */

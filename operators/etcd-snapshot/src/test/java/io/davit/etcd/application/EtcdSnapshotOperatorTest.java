@@ -108,7 +108,8 @@ class EtcdSnapshotOperatorTest {
             assertThat(cluster.awaitReason(away, "Unavailable").getMessage()).contains("Connection refused");
         }
         EtcdSnapshot wrong = cluster.apply(snapshot("wrong", "etcd.example.com"));
-        assertThat(cluster.awaitReason(wrong, "InvalidEndpoint").getMessage()).contains("no client URL such as");
+        assertThat(cluster.awaitReason(wrong, "InvalidEndpoint").getMessage())
+                .startsWith("failed: 'etcd.example.com' is not a client URL such as");
         EtcdSnapshot bare = cluster.apply(snapshot("bare", "https://127.0.0.1:1"));
         assertThat(cluster.awaitReason(bare, "NoCertificates").getMessage()).contains("ca.crt");
     }
