@@ -39,6 +39,16 @@
       <artifactId>jakarta.validation-api</artifactId>
     </dependency>
 
+    <!-- The endpoints of the chart's startup, liveness and readiness probes. -->
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-starter-actuator</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-starter-webflux</artifactId>
+    </dependency>
+
     <!-- While you develop: an API server inside the application, and live reloads. Optional dependencies stay out of the packaged jar. -->
     <dependency>
       <groupId>io.davit</groupId>
@@ -104,7 +114,7 @@
           </to>
           <container>
             <user>1000</user>
-            <entrypoint>java,-jar,/operator/${project.build.finalName}.jar</entrypoint>
+            <entrypoint>java,-XX:+ExitOnOutOfMemoryError,-jar,/operator/${project.build.finalName}.jar</entrypoint>
           </container>
           <!-- The packaged jar, and none of Jib's own layers: they would have the optional dependencies, too. -->
           <extraDirectories>

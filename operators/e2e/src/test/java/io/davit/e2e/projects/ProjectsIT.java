@@ -1,12 +1,19 @@
 package io.davit.e2e.projects;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.davit.e2e.Checkout;
 import io.davit.e2e.Guide;
 import io.davit.e2e.Started;
 import io.davit.e2e.Terminal;
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.URI;
+import java.net.URL;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -134,9 +141,21 @@ class ProjectsIT {
         try (Started _ = up("two");
                 Cluster cluster = new Cluster(terminal)) {
             cluster.define(DEFINITION);
-            try (Started _ = terminal.start("$JAVA_HOME/bin/java -jar " + JAR)) {
+            int port = freePort();
+            try (Started _ = terminal.start("MANAGEMENT_SERVER_PORT=" + port + " $JAVA_HOME/bin/java -jar " + JAR)) {
                 cluster.apply(PAGE);
                 cluster.awaitPage("<h1>Ahoy</h1>");
+                for (String probe : List.of("liveness", "readiness")) {
+                    URL url = URI.create("http://127.0.0.1:" + port + "/actuator/health/" + probe)
+                            .toURL();
+                    await().ignoreExceptions().untilAsserted(() -> {
+                        try (InputStream response = url.openStream()) {
+                            assertThat(response)
+                                    .asString(StandardCharsets.UTF_8)
+                                    .contains("UP");
+                        }
+                    });
+                }
             }
         }
     }
@@ -165,6 +184,12 @@ class ProjectsIT {
         try (Started _ = up("three")) {
             terminal.run("cp -r " + Terminal.quote(Path.of("src/test/projects").toAbsolutePath()) + " ..");
             terminal.run("./mvnw -f ../projects test");
+        }
+    }
+
+    private static int freePort() throws IOException {
+        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            return socket.getLocalPort();
         }
     }
 

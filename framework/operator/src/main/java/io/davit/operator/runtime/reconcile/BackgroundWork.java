@@ -1,6 +1,7 @@
 package io.davit.operator.runtime.reconcile;
 
 import io.davit.operator.plan.Step;
+import io.davit.operator.runtime.api.Causes;
 import io.davit.operator.runtime.lead.NotLeadingException;
 import io.davit.operator.runtime.watch.Key;
 import java.time.Duration;
@@ -171,6 +172,7 @@ final class BackgroundWork {
             } catch (Exception e) {
                 thrown = e;
             } catch (Error e) {
+                Causes.outOfMemory(e).ifPresent(Causes::report);
                 thrown = new IllegalStateException(e.toString(), e);
             }
             ended = true;
