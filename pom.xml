@@ -98,6 +98,7 @@
     <distribution.phase>none</distribution.phase>
     <commonmark.version>0.29.0</commonmark.version>
     <archunit.version>1.4.2</archunit.version>
+    <rgxgen.version>2.0</rgxgen.version>
     <kube-api-test.version>7.6.1</kube-api-test.version>
     <!-- of the release of Vert.x that the Kubernetes client brings -->
     <vertx-codegen.version>4.5.31</vertx-codegen.version>

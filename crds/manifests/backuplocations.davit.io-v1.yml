@@ -170,6 +170,8 @@ spec:
               runs:
                 description: Runs that are there, of all Backups.
                 format: int32
+                maximum: 2147483647
+                minimum: -2147483648
                 type: integer
               storedBytes:
                 description: The size of everything in the location, in bytes.

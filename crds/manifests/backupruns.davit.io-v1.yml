@@ -126,6 +126,8 @@ spec:
               restarts:
                 description: How often the operator stopped while it worked on the run. The third time fails the run.
                 format: int32
+                maximum: 2147483647
+                minimum: -2147483648
                 type: integer
               revision:
                 description: The revision of the cluster that all objects are from, if they are from one.

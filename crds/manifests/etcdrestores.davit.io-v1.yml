@@ -188,6 +188,8 @@ spec:
               restarts:
                 description: How often the operator stopped while it worked on the restore. The third time fails it.
                 format: int32
+                maximum: 2147483647
+                minimum: -2147483648
                 type: integer
               revision:
                 description: The last revision of the lost cluster that is back.

@@ -72,6 +72,7 @@ spec:
                 default: 5
                 description: How many verified snapshots are kept, the newest ones.
                 format: int32
+                maximum: 2147483647
                 minimum: 1
                 type: integer
               schedule:

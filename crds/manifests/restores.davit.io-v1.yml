@@ -216,6 +216,8 @@ spec:
               restarts:
                 description: How often the operator stopped while it worked on the Restore. The third time fails it.
                 format: int32
+                maximum: 2147483647
+                minimum: -2147483648
                 type: integer
               run:
                 description: The BackupRun that is restored.

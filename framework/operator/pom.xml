@@ -39,6 +39,17 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <!-- for Optional in a spec -->
+    <dependency>
+      <groupId>com.fasterxml.jackson.datatype</groupId>
+      <artifactId>jackson-datatype-jdk8</artifactId>
+    </dependency>
+    <!-- for its JsonNode in a spec -->
+    <dependency>
+      <groupId>tools.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+      <optional>true</optional>
+    </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter</artifactId>
@@ -65,6 +76,12 @@
     <dependency>
       <groupId>io.davit</groupId>
       <artifactId>davit-generator</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.github.curious-odd-man</groupId>
+      <artifactId>rgxgen</artifactId>
+      <version>${rgxgen.version}</version>
       <scope>test</scope>
     </dependency>
   </dependencies>

@@ -61,21 +61,25 @@ spec:
                   daily:
                     default: 0
                     format: int32
+                    maximum: 2147483647
                     minimum: 0
                     type: integer
                   monthly:
                     default: 0
                     format: int32
+                    maximum: 2147483647
                     minimum: 0
                     type: integer
                   weekly:
                     default: 0
                     format: int32
+                    maximum: 2147483647
                     minimum: 0
                     type: integer
                   yearly:
                     default: 0
                     format: int32
+                    maximum: 2147483647
                     minimum: 0
                     type: integer
                 type: object
@@ -91,6 +95,7 @@ spec:
               retention:
                 description: How many verified runs are kept, the newest ones. Without retention and gfs, all are.
                 format: int32
+                maximum: 2147483647
                 minimum: 1
                 type: integer
               schedule:
@@ -368,6 +373,8 @@ spec:
               runs:
                 description: BackupRuns that are verified.
                 format: int32
+                maximum: 2147483647
+                minimum: -2147483648
                 type: integer
             type: object
         required:

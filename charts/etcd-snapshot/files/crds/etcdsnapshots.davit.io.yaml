@@ -147,6 +147,8 @@ spec:
               restarts:
                 description: How often the operator stopped while it worked on the snapshot. The third time fails it.
                 format: int32
+                maximum: 2147483647
+                minimum: -2147483648
                 type: integer
               revision:
                 description: The last revision of etcd that is in it.

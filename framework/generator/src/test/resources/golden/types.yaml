@@ -14,10 +14,12 @@ day:
 every:
   description: How often.
   format: duration
+  pattern: '^(0|[-+]?(([0-9]{1,12}(\.[0-9]{0,9})?|\.[0-9]{1,9})(ns|us|µs|μs|ms|s|m|h)){1,8}|([0-9]{1,12} ?(ns|us|µs|ms|s|m|h|hr|d|w|wk|(nano|micro|milli)(second)?s?|(sec|second|min|minute|hour|day|week)s?) ?){1,8}|[-+]?[Pp]([-+]?[0-9]{1,12}[Dd])?([Tt]([-+]?[0-9]{1,12}[Hh])?([-+]?[0-9]{1,12}[Mm])?([-+]?[0-9]{1,12}([.,][0-9]{1,9})?[Ss])?)?)$'
   type: string
 host:
   type: string
 id:
+  pattern: '^[0-9a-fA-F]{8}(-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12}$'
   type: string
 memory:
   anyOf:
@@ -33,6 +35,8 @@ names:
 numbers:
   additionalProperties:
     format: int32
+    maximum: 2147483647
+    minimum: -2147483648
     type: integer
   default:
     a: 1
@@ -43,15 +47,21 @@ object:
   x-kubernetes-preserve-unknown-fields: true
 percent:
   format: int32
+  maximum: 2147483647
+  minimum: -2147483648
   type: integer
 port:
   anyOf:
   - type: integer
   - type: string
+  maximum: 2147483647
+  minimum: -2147483648
   x-kubernetes-int-or-string: true
 ports:
   items:
     format: int32
+    maximum: 2147483647
+    minimum: -2147483648
     type: integer
   type: array
 price:
@@ -66,9 +76,13 @@ span:
   properties:
     from:
       format: int32
+      maximum: 2147483647
+      minimum: -2147483648
       type: integer
     to:
       format: int32
+      maximum: 2147483647
+      minimum: -2147483648
       type: integer
   type: object
   x-kubernetes-validations:

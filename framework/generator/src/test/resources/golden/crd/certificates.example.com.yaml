@@ -25,6 +25,7 @@ spec:
             properties:
               days:
                 format: int32
+                maximum: 2147483647
                 minimum: 1
                 type: integer
               dnsNames:

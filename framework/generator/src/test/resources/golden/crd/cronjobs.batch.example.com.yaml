@@ -32,6 +32,8 @@ spec:
                 type: string
               failedJobsHistoryLimit:
                 format: int32
+                maximum: 2147483647
+                minimum: -2147483648
                 type: integer
               jobTemplate:
                 properties:
@@ -116,14 +118,20 @@ spec:
                         type: integer
                       backoffLimit:
                         format: int32
+                        maximum: 2147483647
+                        minimum: -2147483648
                         type: integer
                       backoffLimitPerIndex:
                         format: int32
+                        maximum: 2147483647
+                        minimum: -2147483648
                         type: integer
                       completionMode:
                         type: string
                       completions:
                         format: int32
+                        maximum: 2147483647
+                        minimum: -2147483648
                         type: integer
                       managedBy:
                         type: string
@@ -131,9 +139,13 @@ spec:
                         type: boolean
                       maxFailedIndexes:
                         format: int32
+                        maximum: 2147483647
+                        minimum: -2147483648
                         type: integer
                       parallelism:
                         format: int32
+                        maximum: 2147483647
+                        minimum: -2147483648
                         type: integer
                       podFailurePolicy:
                         properties:
@@ -151,6 +163,8 @@ spec:
                                     values:
                                       items:
                                         format: int32
+                                        maximum: 2147483647
+                                        minimum: -2147483648
                                         type: integer
                                       type: array
                                   type: object
@@ -206,6 +220,8 @@ spec:
                                 properties:
                                   minCount:
                                     format: int32
+                                    maximum: 2147483647
+                                    minimum: -2147483648
                                     type: integer
                                 type: object
                             type: object
@@ -237,6 +253,8 @@ spec:
                               properties:
                                 succeededCount:
                                   format: int32
+                                  maximum: 2147483647
+                                  minimum: -2147483648
                                   type: integer
                                 succeededIndexes:
                                   type: string
@@ -364,6 +382,8 @@ spec:
                                               type: object
                                             weight:
                                               format: int32
+                                              maximum: 2147483647
+                                              minimum: -2147483648
                                               type: integer
                                           type: object
                                         type: array
@@ -466,6 +486,8 @@ spec:
                                               type: object
                                             weight:
                                               format: int32
+                                              maximum: 2147483647
+                                              minimum: -2147483648
                                               type: integer
                                           type: object
                                         type: array
@@ -593,6 +615,8 @@ spec:
                                               type: object
                                             weight:
                                               format: int32
+                                              maximum: 2147483647
+                                              minimum: -2147483648
                                               type: integer
                                           type: object
                                         type: array
@@ -786,6 +810,8 @@ spec:
                                                   anyOf:
                                                   - type: integer
                                                   - type: string
+                                                  maximum: 2147483647
+                                                  minimum: -2147483648
                                                   x-kubernetes-int-or-string: true
                                                 protocol:
                                                   type: string
@@ -806,6 +832,8 @@ spec:
                                                   anyOf:
                                                   - type: integer
                                                   - type: string
+                                                  maximum: 2147483647
+                                                  minimum: -2147483648
                                                   x-kubernetes-int-or-string: true
                                               type: object
                                           type: object
@@ -837,6 +865,8 @@ spec:
                                                   anyOf:
                                                   - type: integer
                                                   - type: string
+                                                  maximum: 2147483647
+                                                  minimum: -2147483648
                                                   x-kubernetes-int-or-string: true
                                                 protocol:
                                                   type: string
@@ -857,6 +887,8 @@ spec:
                                                   anyOf:
                                                   - type: integer
                                                   - type: string
+                                                  maximum: 2147483647
+                                                  minimum: -2147483648
                                                   x-kubernetes-int-or-string: true
                                               type: object
                                           type: object
@@ -874,6 +906,8 @@ spec:
                                           type: object
                                         failureThreshold:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                         grpc:
                                           properties:
@@ -881,6 +915,8 @@ spec:
                                               type: string
                                             port:
                                               format: int32
+                                              maximum: 2147483647
+                                              minimum: -2147483648
                                               type: integer
                                             service:
                                               type: string
@@ -904,6 +940,8 @@ spec:
                                               anyOf:
                                               - type: integer
                                               - type: string
+                                              maximum: 2147483647
+                                              minimum: -2147483648
                                               x-kubernetes-int-or-string: true
                                             protocol:
                                               type: string
@@ -912,12 +950,18 @@ spec:
                                           type: object
                                         initialDelaySeconds:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                         periodSeconds:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                         successThreshold:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                         tcpSocket:
                                           properties:
@@ -927,6 +971,8 @@ spec:
                                               anyOf:
                                               - type: integer
                                               - type: string
+                                              maximum: 2147483647
+                                              minimum: -2147483648
                                               x-kubernetes-int-or-string: true
                                           type: object
                                         terminationGracePeriodSeconds:
@@ -934,6 +980,8 @@ spec:
                                           type: integer
                                         timeoutSeconds:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                       type: object
                                     name:
@@ -943,11 +991,15 @@ spec:
                                         properties:
                                           containerPort:
                                             format: int32
+                                            maximum: 2147483647
+                                            minimum: -2147483648
                                             type: integer
                                           hostIP:
                                             type: string
                                           hostPort:
                                             format: int32
+                                            maximum: 2147483647
+                                            minimum: -2147483648
                                             type: integer
                                           name:
                                             type: string
@@ -966,6 +1018,8 @@ spec:
                                           type: object
                                         failureThreshold:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                         grpc:
                                           properties:
@@ -973,6 +1027,8 @@ spec:
                                               type: string
                                             port:
                                               format: int32
+                                              maximum: 2147483647
+                                              minimum: -2147483648
                                               type: integer
                                             service:
                                               type: string
@@ -996,6 +1052,8 @@ spec:
                                               anyOf:
                                               - type: integer
                                               - type: string
+                                              maximum: 2147483647
+                                              minimum: -2147483648
                                               x-kubernetes-int-or-string: true
                                             protocol:
                                               type: string
@@ -1004,12 +1062,18 @@ spec:
                                           type: object
                                         initialDelaySeconds:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                         periodSeconds:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                         successThreshold:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                         tcpSocket:
                                           properties:
@@ -1019,6 +1083,8 @@ spec:
                                               anyOf:
                                               - type: integer
                                               - type: string
+                                              maximum: 2147483647
+                                              minimum: -2147483648
                                               x-kubernetes-int-or-string: true
                                           type: object
                                         terminationGracePeriodSeconds:
@@ -1026,6 +1092,8 @@ spec:
                                           type: integer
                                         timeoutSeconds:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                       type: object
                                     resizePolicy:
@@ -1079,6 +1147,8 @@ spec:
                                               values:
                                                 items:
                                                   format: int32
+                                                  maximum: 2147483647
+                                                  minimum: -2147483648
                                                   type: integer
                                                 type: array
                                             type: object
@@ -1161,6 +1231,8 @@ spec:
                                           type: object
                                         failureThreshold:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                         grpc:
                                           properties:
@@ -1168,6 +1240,8 @@ spec:
                                               type: string
                                             port:
                                               format: int32
+                                              maximum: 2147483647
+                                              minimum: -2147483648
                                               type: integer
                                             service:
                                               type: string
@@ -1191,6 +1265,8 @@ spec:
                                               anyOf:
                                               - type: integer
                                               - type: string
+                                              maximum: 2147483647
+                                              minimum: -2147483648
                                               x-kubernetes-int-or-string: true
                                             protocol:
                                               type: string
@@ -1199,12 +1275,18 @@ spec:
                                           type: object
                                         initialDelaySeconds:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                         periodSeconds:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                         successThreshold:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                         tcpSocket:
                                           properties:
@@ -1214,6 +1296,8 @@ spec:
                                               anyOf:
                                               - type: integer
                                               - type: string
+                                              maximum: 2147483647
+                                              minimum: -2147483648
                                               x-kubernetes-int-or-string: true
                                           type: object
                                         terminationGracePeriodSeconds:
@@ -1221,6 +1305,8 @@ spec:
                                           type: integer
                                         timeoutSeconds:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                       type: object
                                     stdin:
@@ -1420,6 +1506,8 @@ spec:
                                                   anyOf:
                                                   - type: integer
                                                   - type: string
+                                                  maximum: 2147483647
+                                                  minimum: -2147483648
                                                   x-kubernetes-int-or-string: true
                                                 protocol:
                                                   type: string
@@ -1440,6 +1528,8 @@ spec:
                                                   anyOf:
                                                   - type: integer
                                                   - type: string
+                                                  maximum: 2147483647
+                                                  minimum: -2147483648
                                                   x-kubernetes-int-or-string: true
                                               type: object
                                           type: object
@@ -1471,6 +1561,8 @@ spec:
                                                   anyOf:
                                                   - type: integer
                                                   - type: string
+                                                  maximum: 2147483647
+                                                  minimum: -2147483648
                                                   x-kubernetes-int-or-string: true
                                                 protocol:
                                                   type: string
@@ -1491,6 +1583,8 @@ spec:
                                                   anyOf:
                                                   - type: integer
                                                   - type: string
+                                                  maximum: 2147483647
+                                                  minimum: -2147483648
                                                   x-kubernetes-int-or-string: true
                                               type: object
                                           type: object
@@ -1508,6 +1602,8 @@ spec:
                                           type: object
                                         failureThreshold:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                         grpc:
                                           properties:
@@ -1515,6 +1611,8 @@ spec:
                                               type: string
                                             port:
                                               format: int32
+                                              maximum: 2147483647
+                                              minimum: -2147483648
                                               type: integer
                                             service:
                                               type: string
@@ -1538,6 +1636,8 @@ spec:
                                               anyOf:
                                               - type: integer
                                               - type: string
+                                              maximum: 2147483647
+                                              minimum: -2147483648
                                               x-kubernetes-int-or-string: true
                                             protocol:
                                               type: string
@@ -1546,12 +1646,18 @@ spec:
                                           type: object
                                         initialDelaySeconds:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                         periodSeconds:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                         successThreshold:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                         tcpSocket:
                                           properties:
@@ -1561,6 +1667,8 @@ spec:
                                               anyOf:
                                               - type: integer
                                               - type: string
+                                              maximum: 2147483647
+                                              minimum: -2147483648
                                               x-kubernetes-int-or-string: true
                                           type: object
                                         terminationGracePeriodSeconds:
@@ -1568,6 +1676,8 @@ spec:
                                           type: integer
                                         timeoutSeconds:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                       type: object
                                     name:
@@ -1577,11 +1687,15 @@ spec:
                                         properties:
                                           containerPort:
                                             format: int32
+                                            maximum: 2147483647
+                                            minimum: -2147483648
                                             type: integer
                                           hostIP:
                                             type: string
                                           hostPort:
                                             format: int32
+                                            maximum: 2147483647
+                                            minimum: -2147483648
                                             type: integer
                                           name:
                                             type: string
@@ -1600,6 +1714,8 @@ spec:
                                           type: object
                                         failureThreshold:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                         grpc:
                                           properties:
@@ -1607,6 +1723,8 @@ spec:
                                               type: string
                                             port:
                                               format: int32
+                                              maximum: 2147483647
+                                              minimum: -2147483648
                                               type: integer
                                             service:
                                               type: string
@@ -1630,6 +1748,8 @@ spec:
                                               anyOf:
                                               - type: integer
                                               - type: string
+                                              maximum: 2147483647
+                                              minimum: -2147483648
                                               x-kubernetes-int-or-string: true
                                             protocol:
                                               type: string
@@ -1638,12 +1758,18 @@ spec:
                                           type: object
                                         initialDelaySeconds:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                         periodSeconds:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                         successThreshold:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                         tcpSocket:
                                           properties:
@@ -1653,6 +1779,8 @@ spec:
                                               anyOf:
                                               - type: integer
                                               - type: string
+                                              maximum: 2147483647
+                                              minimum: -2147483648
                                               x-kubernetes-int-or-string: true
                                           type: object
                                         terminationGracePeriodSeconds:
@@ -1660,6 +1788,8 @@ spec:
                                           type: integer
                                         timeoutSeconds:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                       type: object
                                     resizePolicy:
@@ -1713,6 +1843,8 @@ spec:
                                               values:
                                                 items:
                                                   format: int32
+                                                  maximum: 2147483647
+                                                  minimum: -2147483648
                                                   type: integer
                                                 type: array
                                             type: object
@@ -1795,6 +1927,8 @@ spec:
                                           type: object
                                         failureThreshold:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                         grpc:
                                           properties:
@@ -1802,6 +1936,8 @@ spec:
                                               type: string
                                             port:
                                               format: int32
+                                              maximum: 2147483647
+                                              minimum: -2147483648
                                               type: integer
                                             service:
                                               type: string
@@ -1825,6 +1961,8 @@ spec:
                                               anyOf:
                                               - type: integer
                                               - type: string
+                                              maximum: 2147483647
+                                              minimum: -2147483648
                                               x-kubernetes-int-or-string: true
                                             protocol:
                                               type: string
@@ -1833,12 +1971,18 @@ spec:
                                           type: object
                                         initialDelaySeconds:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                         periodSeconds:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                         successThreshold:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                         tcpSocket:
                                           properties:
@@ -1848,6 +1992,8 @@ spec:
                                               anyOf:
                                               - type: integer
                                               - type: string
+                                              maximum: 2147483647
+                                              minimum: -2147483648
                                               x-kubernetes-int-or-string: true
                                           type: object
                                         terminationGracePeriodSeconds:
@@ -1855,6 +2001,8 @@ spec:
                                           type: integer
                                         timeoutSeconds:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                       type: object
                                     stdin:
@@ -1912,6 +2060,8 @@ spec:
                                       type: string
                                     priority:
                                       format: int32
+                                      maximum: 2147483647
+                                      minimum: -2147483648
                                       type: integer
                                   type: object
                                 type: array
@@ -2072,6 +2222,8 @@ spec:
                                                   anyOf:
                                                   - type: integer
                                                   - type: string
+                                                  maximum: 2147483647
+                                                  minimum: -2147483648
                                                   x-kubernetes-int-or-string: true
                                                 protocol:
                                                   type: string
@@ -2092,6 +2244,8 @@ spec:
                                                   anyOf:
                                                   - type: integer
                                                   - type: string
+                                                  maximum: 2147483647
+                                                  minimum: -2147483648
                                                   x-kubernetes-int-or-string: true
                                               type: object
                                           type: object
@@ -2123,6 +2277,8 @@ spec:
                                                   anyOf:
                                                   - type: integer
                                                   - type: string
+                                                  maximum: 2147483647
+                                                  minimum: -2147483648
                                                   x-kubernetes-int-or-string: true
                                                 protocol:
                                                   type: string
@@ -2143,6 +2299,8 @@ spec:
                                                   anyOf:
                                                   - type: integer
                                                   - type: string
+                                                  maximum: 2147483647
+                                                  minimum: -2147483648
                                                   x-kubernetes-int-or-string: true
                                               type: object
                                           type: object
@@ -2160,6 +2318,8 @@ spec:
                                           type: object
                                         failureThreshold:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                         grpc:
                                           properties:
@@ -2167,6 +2327,8 @@ spec:
                                               type: string
                                             port:
                                               format: int32
+                                              maximum: 2147483647
+                                              minimum: -2147483648
                                               type: integer
                                             service:
                                               type: string
@@ -2190,6 +2352,8 @@ spec:
                                               anyOf:
                                               - type: integer
                                               - type: string
+                                              maximum: 2147483647
+                                              minimum: -2147483648
                                               x-kubernetes-int-or-string: true
                                             protocol:
                                               type: string
@@ -2198,12 +2362,18 @@ spec:
                                           type: object
                                         initialDelaySeconds:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                         periodSeconds:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                         successThreshold:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                         tcpSocket:
                                           properties:
@@ -2213,6 +2383,8 @@ spec:
                                               anyOf:
                                               - type: integer
                                               - type: string
+                                              maximum: 2147483647
+                                              minimum: -2147483648
                                               x-kubernetes-int-or-string: true
                                           type: object
                                         terminationGracePeriodSeconds:
@@ -2220,6 +2392,8 @@ spec:
                                           type: integer
                                         timeoutSeconds:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                       type: object
                                     name:
@@ -2229,11 +2403,15 @@ spec:
                                         properties:
                                           containerPort:
                                             format: int32
+                                            maximum: 2147483647
+                                            minimum: -2147483648
                                             type: integer
                                           hostIP:
                                             type: string
                                           hostPort:
                                             format: int32
+                                            maximum: 2147483647
+                                            minimum: -2147483648
                                             type: integer
                                           name:
                                             type: string
@@ -2252,6 +2430,8 @@ spec:
                                           type: object
                                         failureThreshold:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                         grpc:
                                           properties:
@@ -2259,6 +2439,8 @@ spec:
                                               type: string
                                             port:
                                               format: int32
+                                              maximum: 2147483647
+                                              minimum: -2147483648
                                               type: integer
                                             service:
                                               type: string
@@ -2282,6 +2464,8 @@ spec:
                                               anyOf:
                                               - type: integer
                                               - type: string
+                                              maximum: 2147483647
+                                              minimum: -2147483648
                                               x-kubernetes-int-or-string: true
                                             protocol:
                                               type: string
@@ -2290,12 +2474,18 @@ spec:
                                           type: object
                                         initialDelaySeconds:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                         periodSeconds:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                         successThreshold:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                         tcpSocket:
                                           properties:
@@ -2305,6 +2495,8 @@ spec:
                                               anyOf:
                                               - type: integer
                                               - type: string
+                                              maximum: 2147483647
+                                              minimum: -2147483648
                                               x-kubernetes-int-or-string: true
                                           type: object
                                         terminationGracePeriodSeconds:
@@ -2312,6 +2504,8 @@ spec:
                                           type: integer
                                         timeoutSeconds:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                       type: object
                                     resizePolicy:
@@ -2365,6 +2559,8 @@ spec:
                                               values:
                                                 items:
                                                   format: int32
+                                                  maximum: 2147483647
+                                                  minimum: -2147483648
                                                   type: integer
                                                 type: array
                                             type: object
@@ -2447,6 +2643,8 @@ spec:
                                           type: object
                                         failureThreshold:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                         grpc:
                                           properties:
@@ -2454,6 +2652,8 @@ spec:
                                               type: string
                                             port:
                                               format: int32
+                                              maximum: 2147483647
+                                              minimum: -2147483648
                                               type: integer
                                             service:
                                               type: string
@@ -2477,6 +2677,8 @@ spec:
                                               anyOf:
                                               - type: integer
                                               - type: string
+                                              maximum: 2147483647
+                                              minimum: -2147483648
                                               x-kubernetes-int-or-string: true
                                             protocol:
                                               type: string
@@ -2485,12 +2687,18 @@ spec:
                                           type: object
                                         initialDelaySeconds:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                         periodSeconds:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                         successThreshold:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                         tcpSocket:
                                           properties:
@@ -2500,6 +2708,8 @@ spec:
                                               anyOf:
                                               - type: integer
                                               - type: string
+                                              maximum: 2147483647
+                                              minimum: -2147483648
                                               x-kubernetes-int-or-string: true
                                           type: object
                                         terminationGracePeriodSeconds:
@@ -2507,6 +2717,8 @@ spec:
                                           type: integer
                                         timeoutSeconds:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                       type: object
                                     stdin:
@@ -2578,6 +2790,8 @@ spec:
                                 type: string
                               priority:
                                 format: int32
+                                maximum: 2147483647
+                                minimum: -2147483648
                                 type: integer
                               priorityClassName:
                                 type: string
@@ -2773,9 +2987,13 @@ spec:
                                       type: array
                                     maxSkew:
                                       format: int32
+                                      maximum: 2147483647
+                                      minimum: -2147483648
                                       type: integer
                                     minDomains:
                                       format: int32
+                                      maximum: 2147483647
+                                      minimum: -2147483648
                                       type: integer
                                     nodeAffinityPolicy:
                                       type: string
@@ -2796,6 +3014,8 @@ spec:
                                           type: string
                                         partition:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                         readOnly:
                                           type: boolean
@@ -2864,6 +3084,8 @@ spec:
                                       properties:
                                         defaultMode:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                         defaultUser:
                                           format: int64
@@ -2875,6 +3097,8 @@ spec:
                                                 type: string
                                               mode:
                                                 format: int32
+                                                maximum: 2147483647
+                                                minimum: -2147483648
                                                 type: integer
                                               path:
                                                 type: string
@@ -2910,6 +3134,8 @@ spec:
                                       properties:
                                         defaultMode:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                         defaultUser:
                                           format: int64
@@ -2926,6 +3152,8 @@ spec:
                                                 type: object
                                               mode:
                                                 format: int32
+                                                maximum: 2147483647
+                                                minimum: -2147483648
                                                 type: integer
                                               path:
                                                 type: string
@@ -2954,6 +3182,8 @@ spec:
                                           type: string
                                         mode:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                         sizeLimit:
                                           anyOf:
@@ -3122,6 +3352,8 @@ spec:
                                           type: string
                                         lun:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                         readOnly:
                                           type: boolean
@@ -3165,6 +3397,8 @@ spec:
                                           type: string
                                         partition:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                         pdName:
                                           type: string
@@ -3219,6 +3453,8 @@ spec:
                                           type: string
                                         lun:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                         portals:
                                           items:
@@ -3272,6 +3508,8 @@ spec:
                                       properties:
                                         defaultMode:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                         defaultUser:
                                           format: int64
@@ -3322,6 +3560,8 @@ spec:
                                                           type: string
                                                         mode:
                                                           format: int32
+                                                          maximum: 2147483647
+                                                          minimum: -2147483648
                                                           type: integer
                                                         path:
                                                           type: string
@@ -3349,6 +3589,8 @@ spec:
                                                           type: object
                                                         mode:
                                                           format: int32
+                                                          maximum: 2147483647
+                                                          minimum: -2147483648
                                                           type: integer
                                                         path:
                                                           type: string
@@ -3383,6 +3625,8 @@ spec:
                                                     type: string
                                                   maxExpirationSeconds:
                                                     format: int32
+                                                    maximum: 2147483647
+                                                    minimum: -2147483648
                                                     type: integer
                                                   signerName:
                                                     type: string
@@ -3403,6 +3647,8 @@ spec:
                                                           type: string
                                                         mode:
                                                           format: int32
+                                                          maximum: 2147483647
+                                                          minimum: -2147483648
                                                           type: integer
                                                         path:
                                                           type: string
@@ -3501,6 +3747,8 @@ spec:
                                       properties:
                                         defaultMode:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                         defaultUser:
                                           format: int64
@@ -3512,6 +3760,8 @@ spec:
                                                 type: string
                                               mode:
                                                 format: int32
+                                                maximum: 2147483647
+                                                minimum: -2147483648
                                                 type: integer
                                               path:
                                                 type: string
@@ -3558,6 +3808,8 @@ spec:
                         type: object
                       ttlSecondsAfterFinished:
                         format: int32
+                        maximum: 2147483647
+                        minimum: -2147483648
                         type: integer
                     type: object
                 type: object
@@ -3579,6 +3831,8 @@ spec:
                 type: integer
               successfulJobsHistoryLimit:
                 format: int32
+                maximum: 2147483647
+                minimum: -2147483648
                 type: integer
               suspend:
                 type: boolean
@@ -3663,6 +3917,7 @@ spec:
               failedJobsHistoryLimit:
                 default: 1
                 format: int32
+                maximum: 2147483647
                 minimum: 0
                 type: integer
               jobTemplate:
@@ -3748,14 +4003,20 @@ spec:
                         type: integer
                       backoffLimit:
                         format: int32
+                        maximum: 2147483647
+                        minimum: -2147483648
                         type: integer
                       backoffLimitPerIndex:
                         format: int32
+                        maximum: 2147483647
+                        minimum: -2147483648
                         type: integer
                       completionMode:
                         type: string
                       completions:
                         format: int32
+                        maximum: 2147483647
+                        minimum: -2147483648
                         type: integer
                       managedBy:
                         type: string
@@ -3763,9 +4024,13 @@ spec:
                         type: boolean
                       maxFailedIndexes:
                         format: int32
+                        maximum: 2147483647
+                        minimum: -2147483648
                         type: integer
                       parallelism:
                         format: int32
+                        maximum: 2147483647
+                        minimum: -2147483648
                         type: integer
                       podFailurePolicy:
                         properties:
@@ -3783,6 +4048,8 @@ spec:
                                     values:
                                       items:
                                         format: int32
+                                        maximum: 2147483647
+                                        minimum: -2147483648
                                         type: integer
                                       type: array
                                   type: object
@@ -3838,6 +4105,8 @@ spec:
                                 properties:
                                   minCount:
                                     format: int32
+                                    maximum: 2147483647
+                                    minimum: -2147483648
                                     type: integer
                                 type: object
                             type: object
@@ -3869,6 +4138,8 @@ spec:
                               properties:
                                 succeededCount:
                                   format: int32
+                                  maximum: 2147483647
+                                  minimum: -2147483648
                                   type: integer
                                 succeededIndexes:
                                   type: string
@@ -3996,6 +4267,8 @@ spec:
                                               type: object
                                             weight:
                                               format: int32
+                                              maximum: 2147483647
+                                              minimum: -2147483648
                                               type: integer
                                           type: object
                                         type: array
@@ -4098,6 +4371,8 @@ spec:
                                               type: object
                                             weight:
                                               format: int32
+                                              maximum: 2147483647
+                                              minimum: -2147483648
                                               type: integer
                                           type: object
                                         type: array
@@ -4225,6 +4500,8 @@ spec:
                                               type: object
                                             weight:
                                               format: int32
+                                              maximum: 2147483647
+                                              minimum: -2147483648
                                               type: integer
                                           type: object
                                         type: array
@@ -4418,6 +4695,8 @@ spec:
                                                   anyOf:
                                                   - type: integer
                                                   - type: string
+                                                  maximum: 2147483647
+                                                  minimum: -2147483648
                                                   x-kubernetes-int-or-string: true
                                                 protocol:
                                                   type: string
@@ -4438,6 +4717,8 @@ spec:
                                                   anyOf:
                                                   - type: integer
                                                   - type: string
+                                                  maximum: 2147483647
+                                                  minimum: -2147483648
                                                   x-kubernetes-int-or-string: true
                                               type: object
                                           type: object
@@ -4469,6 +4750,8 @@ spec:
                                                   anyOf:
                                                   - type: integer
                                                   - type: string
+                                                  maximum: 2147483647
+                                                  minimum: -2147483648
                                                   x-kubernetes-int-or-string: true
                                                 protocol:
                                                   type: string
@@ -4489,6 +4772,8 @@ spec:
                                                   anyOf:
                                                   - type: integer
                                                   - type: string
+                                                  maximum: 2147483647
+                                                  minimum: -2147483648
                                                   x-kubernetes-int-or-string: true
                                               type: object
                                           type: object
@@ -4506,6 +4791,8 @@ spec:
                                           type: object
                                         failureThreshold:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                         grpc:
                                           properties:
@@ -4513,6 +4800,8 @@ spec:
                                               type: string
                                             port:
                                               format: int32
+                                              maximum: 2147483647
+                                              minimum: -2147483648
                                               type: integer
                                             service:
                                               type: string
@@ -4536,6 +4825,8 @@ spec:
                                               anyOf:
                                               - type: integer
                                               - type: string
+                                              maximum: 2147483647
+                                              minimum: -2147483648
                                               x-kubernetes-int-or-string: true
                                             protocol:
                                               type: string
@@ -4544,12 +4835,18 @@ spec:
                                           type: object
                                         initialDelaySeconds:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                         periodSeconds:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                         successThreshold:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                         tcpSocket:
                                           properties:
@@ -4559,6 +4856,8 @@ spec:
                                               anyOf:
                                               - type: integer
                                               - type: string
+                                              maximum: 2147483647
+                                              minimum: -2147483648
                                               x-kubernetes-int-or-string: true
                                           type: object
                                         terminationGracePeriodSeconds:
@@ -4566,6 +4865,8 @@ spec:
                                           type: integer
                                         timeoutSeconds:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                       type: object
                                     name:
@@ -4575,11 +4876,15 @@ spec:
                                         properties:
                                           containerPort:
                                             format: int32
+                                            maximum: 2147483647
+                                            minimum: -2147483648
                                             type: integer
                                           hostIP:
                                             type: string
                                           hostPort:
                                             format: int32
+                                            maximum: 2147483647
+                                            minimum: -2147483648
                                             type: integer
                                           name:
                                             type: string
@@ -4598,6 +4903,8 @@ spec:
                                           type: object
                                         failureThreshold:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                         grpc:
                                           properties:
@@ -4605,6 +4912,8 @@ spec:
                                               type: string
                                             port:
                                               format: int32
+                                              maximum: 2147483647
+                                              minimum: -2147483648
                                               type: integer
                                             service:
                                               type: string
@@ -4628,6 +4937,8 @@ spec:
                                               anyOf:
                                               - type: integer
                                               - type: string
+                                              maximum: 2147483647
+                                              minimum: -2147483648
                                               x-kubernetes-int-or-string: true
                                             protocol:
                                               type: string
@@ -4636,12 +4947,18 @@ spec:
                                           type: object
                                         initialDelaySeconds:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                         periodSeconds:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                         successThreshold:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                         tcpSocket:
                                           properties:
@@ -4651,6 +4968,8 @@ spec:
                                               anyOf:
                                               - type: integer
                                               - type: string
+                                              maximum: 2147483647
+                                              minimum: -2147483648
                                               x-kubernetes-int-or-string: true
                                           type: object
                                         terminationGracePeriodSeconds:
@@ -4658,6 +4977,8 @@ spec:
                                           type: integer
                                         timeoutSeconds:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                       type: object
                                     resizePolicy:
@@ -4711,6 +5032,8 @@ spec:
                                               values:
                                                 items:
                                                   format: int32
+                                                  maximum: 2147483647
+                                                  minimum: -2147483648
                                                   type: integer
                                                 type: array
                                             type: object
@@ -4793,6 +5116,8 @@ spec:
                                           type: object
                                         failureThreshold:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                         grpc:
                                           properties:
@@ -4800,6 +5125,8 @@ spec:
                                               type: string
                                             port:
                                               format: int32
+                                              maximum: 2147483647
+                                              minimum: -2147483648
                                               type: integer
                                             service:
                                               type: string
@@ -4823,6 +5150,8 @@ spec:
                                               anyOf:
                                               - type: integer
                                               - type: string
+                                              maximum: 2147483647
+                                              minimum: -2147483648
                                               x-kubernetes-int-or-string: true
                                             protocol:
                                               type: string
@@ -4831,12 +5160,18 @@ spec:
                                           type: object
                                         initialDelaySeconds:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                         periodSeconds:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                         successThreshold:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                         tcpSocket:
                                           properties:
@@ -4846,6 +5181,8 @@ spec:
                                               anyOf:
                                               - type: integer
                                               - type: string
+                                              maximum: 2147483647
+                                              minimum: -2147483648
                                               x-kubernetes-int-or-string: true
                                           type: object
                                         terminationGracePeriodSeconds:
@@ -4853,6 +5190,8 @@ spec:
                                           type: integer
                                         timeoutSeconds:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                       type: object
                                     stdin:
@@ -5052,6 +5391,8 @@ spec:
                                                   anyOf:
                                                   - type: integer
                                                   - type: string
+                                                  maximum: 2147483647
+                                                  minimum: -2147483648
                                                   x-kubernetes-int-or-string: true
                                                 protocol:
                                                   type: string
@@ -5072,6 +5413,8 @@ spec:
                                                   anyOf:
                                                   - type: integer
                                                   - type: string
+                                                  maximum: 2147483647
+                                                  minimum: -2147483648
                                                   x-kubernetes-int-or-string: true
                                               type: object
                                           type: object
@@ -5103,6 +5446,8 @@ spec:
                                                   anyOf:
                                                   - type: integer
                                                   - type: string
+                                                  maximum: 2147483647
+                                                  minimum: -2147483648
                                                   x-kubernetes-int-or-string: true
                                                 protocol:
                                                   type: string
@@ -5123,6 +5468,8 @@ spec:
                                                   anyOf:
                                                   - type: integer
                                                   - type: string
+                                                  maximum: 2147483647
+                                                  minimum: -2147483648
                                                   x-kubernetes-int-or-string: true
                                               type: object
                                           type: object
@@ -5140,6 +5487,8 @@ spec:
                                           type: object
                                         failureThreshold:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                         grpc:
                                           properties:
@@ -5147,6 +5496,8 @@ spec:
                                               type: string
                                             port:
                                               format: int32
+                                              maximum: 2147483647
+                                              minimum: -2147483648
                                               type: integer
                                             service:
                                               type: string
@@ -5170,6 +5521,8 @@ spec:
                                               anyOf:
                                               - type: integer
                                               - type: string
+                                              maximum: 2147483647
+                                              minimum: -2147483648
                                               x-kubernetes-int-or-string: true
                                             protocol:
                                               type: string
@@ -5178,12 +5531,18 @@ spec:
                                           type: object
                                         initialDelaySeconds:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                         periodSeconds:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                         successThreshold:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                         tcpSocket:
                                           properties:
@@ -5193,6 +5552,8 @@ spec:
                                               anyOf:
                                               - type: integer
                                               - type: string
+                                              maximum: 2147483647
+                                              minimum: -2147483648
                                               x-kubernetes-int-or-string: true
                                           type: object
                                         terminationGracePeriodSeconds:
@@ -5200,6 +5561,8 @@ spec:
                                           type: integer
                                         timeoutSeconds:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                       type: object
                                     name:
@@ -5209,11 +5572,15 @@ spec:
                                         properties:
                                           containerPort:
                                             format: int32
+                                            maximum: 2147483647
+                                            minimum: -2147483648
                                             type: integer
                                           hostIP:
                                             type: string
                                           hostPort:
                                             format: int32
+                                            maximum: 2147483647
+                                            minimum: -2147483648
                                             type: integer
                                           name:
                                             type: string
@@ -5232,6 +5599,8 @@ spec:
                                           type: object
                                         failureThreshold:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                         grpc:
                                           properties:
@@ -5239,6 +5608,8 @@ spec:
                                               type: string
                                             port:
                                               format: int32
+                                              maximum: 2147483647
+                                              minimum: -2147483648
                                               type: integer
                                             service:
                                               type: string
@@ -5262,6 +5633,8 @@ spec:
                                               anyOf:
                                               - type: integer
                                               - type: string
+                                              maximum: 2147483647
+                                              minimum: -2147483648
                                               x-kubernetes-int-or-string: true
                                             protocol:
                                               type: string
@@ -5270,12 +5643,18 @@ spec:
                                           type: object
                                         initialDelaySeconds:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                         periodSeconds:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                         successThreshold:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                         tcpSocket:
                                           properties:
@@ -5285,6 +5664,8 @@ spec:
                                               anyOf:
                                               - type: integer
                                               - type: string
+                                              maximum: 2147483647
+                                              minimum: -2147483648
                                               x-kubernetes-int-or-string: true
                                           type: object
                                         terminationGracePeriodSeconds:
@@ -5292,6 +5673,8 @@ spec:
                                           type: integer
                                         timeoutSeconds:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                       type: object
                                     resizePolicy:
@@ -5345,6 +5728,8 @@ spec:
                                               values:
                                                 items:
                                                   format: int32
+                                                  maximum: 2147483647
+                                                  minimum: -2147483648
                                                   type: integer
                                                 type: array
                                             type: object
@@ -5427,6 +5812,8 @@ spec:
                                           type: object
                                         failureThreshold:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                         grpc:
                                           properties:
@@ -5434,6 +5821,8 @@ spec:
                                               type: string
                                             port:
                                               format: int32
+                                              maximum: 2147483647
+                                              minimum: -2147483648
                                               type: integer
                                             service:
                                               type: string
@@ -5457,6 +5846,8 @@ spec:
                                               anyOf:
                                               - type: integer
                                               - type: string
+                                              maximum: 2147483647
+                                              minimum: -2147483648
                                               x-kubernetes-int-or-string: true
                                             protocol:
                                               type: string
@@ -5465,12 +5856,18 @@ spec:
                                           type: object
                                         initialDelaySeconds:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                         periodSeconds:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                         successThreshold:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                         tcpSocket:
                                           properties:
@@ -5480,6 +5877,8 @@ spec:
                                               anyOf:
                                               - type: integer
                                               - type: string
+                                              maximum: 2147483647
+                                              minimum: -2147483648
                                               x-kubernetes-int-or-string: true
                                           type: object
                                         terminationGracePeriodSeconds:
@@ -5487,6 +5886,8 @@ spec:
                                           type: integer
                                         timeoutSeconds:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                       type: object
                                     stdin:
@@ -5544,6 +5945,8 @@ spec:
                                       type: string
                                     priority:
                                       format: int32
+                                      maximum: 2147483647
+                                      minimum: -2147483648
                                       type: integer
                                   type: object
                                 type: array
@@ -5704,6 +6107,8 @@ spec:
                                                   anyOf:
                                                   - type: integer
                                                   - type: string
+                                                  maximum: 2147483647
+                                                  minimum: -2147483648
                                                   x-kubernetes-int-or-string: true
                                                 protocol:
                                                   type: string
@@ -5724,6 +6129,8 @@ spec:
                                                   anyOf:
                                                   - type: integer
                                                   - type: string
+                                                  maximum: 2147483647
+                                                  minimum: -2147483648
                                                   x-kubernetes-int-or-string: true
                                               type: object
                                           type: object
@@ -5755,6 +6162,8 @@ spec:
                                                   anyOf:
                                                   - type: integer
                                                   - type: string
+                                                  maximum: 2147483647
+                                                  minimum: -2147483648
                                                   x-kubernetes-int-or-string: true
                                                 protocol:
                                                   type: string
@@ -5775,6 +6184,8 @@ spec:
                                                   anyOf:
                                                   - type: integer
                                                   - type: string
+                                                  maximum: 2147483647
+                                                  minimum: -2147483648
                                                   x-kubernetes-int-or-string: true
                                               type: object
                                           type: object
@@ -5792,6 +6203,8 @@ spec:
                                           type: object
                                         failureThreshold:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                         grpc:
                                           properties:
@@ -5799,6 +6212,8 @@ spec:
                                               type: string
                                             port:
                                               format: int32
+                                              maximum: 2147483647
+                                              minimum: -2147483648
                                               type: integer
                                             service:
                                               type: string
@@ -5822,6 +6237,8 @@ spec:
                                               anyOf:
                                               - type: integer
                                               - type: string
+                                              maximum: 2147483647
+                                              minimum: -2147483648
                                               x-kubernetes-int-or-string: true
                                             protocol:
                                               type: string
@@ -5830,12 +6247,18 @@ spec:
                                           type: object
                                         initialDelaySeconds:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                         periodSeconds:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                         successThreshold:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                         tcpSocket:
                                           properties:
@@ -5845,6 +6268,8 @@ spec:
                                               anyOf:
                                               - type: integer
                                               - type: string
+                                              maximum: 2147483647
+                                              minimum: -2147483648
                                               x-kubernetes-int-or-string: true
                                           type: object
                                         terminationGracePeriodSeconds:
@@ -5852,6 +6277,8 @@ spec:
                                           type: integer
                                         timeoutSeconds:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                       type: object
                                     name:
@@ -5861,11 +6288,15 @@ spec:
                                         properties:
                                           containerPort:
                                             format: int32
+                                            maximum: 2147483647
+                                            minimum: -2147483648
                                             type: integer
                                           hostIP:
                                             type: string
                                           hostPort:
                                             format: int32
+                                            maximum: 2147483647
+                                            minimum: -2147483648
                                             type: integer
                                           name:
                                             type: string
@@ -5884,6 +6315,8 @@ spec:
                                           type: object
                                         failureThreshold:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                         grpc:
                                           properties:
@@ -5891,6 +6324,8 @@ spec:
                                               type: string
                                             port:
                                               format: int32
+                                              maximum: 2147483647
+                                              minimum: -2147483648
                                               type: integer
                                             service:
                                               type: string
@@ -5914,6 +6349,8 @@ spec:
                                               anyOf:
                                               - type: integer
                                               - type: string
+                                              maximum: 2147483647
+                                              minimum: -2147483648
                                               x-kubernetes-int-or-string: true
                                             protocol:
                                               type: string
@@ -5922,12 +6359,18 @@ spec:
                                           type: object
                                         initialDelaySeconds:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                         periodSeconds:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                         successThreshold:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                         tcpSocket:
                                           properties:
@@ -5937,6 +6380,8 @@ spec:
                                               anyOf:
                                               - type: integer
                                               - type: string
+                                              maximum: 2147483647
+                                              minimum: -2147483648
                                               x-kubernetes-int-or-string: true
                                           type: object
                                         terminationGracePeriodSeconds:
@@ -5944,6 +6389,8 @@ spec:
                                           type: integer
                                         timeoutSeconds:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                       type: object
                                     resizePolicy:
@@ -5997,6 +6444,8 @@ spec:
                                               values:
                                                 items:
                                                   format: int32
+                                                  maximum: 2147483647
+                                                  minimum: -2147483648
                                                   type: integer
                                                 type: array
                                             type: object
@@ -6079,6 +6528,8 @@ spec:
                                           type: object
                                         failureThreshold:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                         grpc:
                                           properties:
@@ -6086,6 +6537,8 @@ spec:
                                               type: string
                                             port:
                                               format: int32
+                                              maximum: 2147483647
+                                              minimum: -2147483648
                                               type: integer
                                             service:
                                               type: string
@@ -6109,6 +6562,8 @@ spec:
                                               anyOf:
                                               - type: integer
                                               - type: string
+                                              maximum: 2147483647
+                                              minimum: -2147483648
                                               x-kubernetes-int-or-string: true
                                             protocol:
                                               type: string
@@ -6117,12 +6572,18 @@ spec:
                                           type: object
                                         initialDelaySeconds:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                         periodSeconds:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                         successThreshold:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                         tcpSocket:
                                           properties:
@@ -6132,6 +6593,8 @@ spec:
                                               anyOf:
                                               - type: integer
                                               - type: string
+                                              maximum: 2147483647
+                                              minimum: -2147483648
                                               x-kubernetes-int-or-string: true
                                           type: object
                                         terminationGracePeriodSeconds:
@@ -6139,6 +6602,8 @@ spec:
                                           type: integer
                                         timeoutSeconds:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                       type: object
                                     stdin:
@@ -6210,6 +6675,8 @@ spec:
                                 type: string
                               priority:
                                 format: int32
+                                maximum: 2147483647
+                                minimum: -2147483648
                                 type: integer
                               priorityClassName:
                                 type: string
@@ -6405,9 +6872,13 @@ spec:
                                       type: array
                                     maxSkew:
                                       format: int32
+                                      maximum: 2147483647
+                                      minimum: -2147483648
                                       type: integer
                                     minDomains:
                                       format: int32
+                                      maximum: 2147483647
+                                      minimum: -2147483648
                                       type: integer
                                     nodeAffinityPolicy:
                                       type: string
@@ -6428,6 +6899,8 @@ spec:
                                           type: string
                                         partition:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                         readOnly:
                                           type: boolean
@@ -6496,6 +6969,8 @@ spec:
                                       properties:
                                         defaultMode:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                         defaultUser:
                                           format: int64
@@ -6507,6 +6982,8 @@ spec:
                                                 type: string
                                               mode:
                                                 format: int32
+                                                maximum: 2147483647
+                                                minimum: -2147483648
                                                 type: integer
                                               path:
                                                 type: string
@@ -6542,6 +7019,8 @@ spec:
                                       properties:
                                         defaultMode:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                         defaultUser:
                                           format: int64
@@ -6558,6 +7037,8 @@ spec:
                                                 type: object
                                               mode:
                                                 format: int32
+                                                maximum: 2147483647
+                                                minimum: -2147483648
                                                 type: integer
                                               path:
                                                 type: string
@@ -6586,6 +7067,8 @@ spec:
                                           type: string
                                         mode:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                         sizeLimit:
                                           anyOf:
@@ -6754,6 +7237,8 @@ spec:
                                           type: string
                                         lun:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                         readOnly:
                                           type: boolean
@@ -6797,6 +7282,8 @@ spec:
                                           type: string
                                         partition:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                         pdName:
                                           type: string
@@ -6851,6 +7338,8 @@ spec:
                                           type: string
                                         lun:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                         portals:
                                           items:
@@ -6904,6 +7393,8 @@ spec:
                                       properties:
                                         defaultMode:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                         defaultUser:
                                           format: int64
@@ -6954,6 +7445,8 @@ spec:
                                                           type: string
                                                         mode:
                                                           format: int32
+                                                          maximum: 2147483647
+                                                          minimum: -2147483648
                                                           type: integer
                                                         path:
                                                           type: string
@@ -6981,6 +7474,8 @@ spec:
                                                           type: object
                                                         mode:
                                                           format: int32
+                                                          maximum: 2147483647
+                                                          minimum: -2147483648
                                                           type: integer
                                                         path:
                                                           type: string
@@ -7015,6 +7510,8 @@ spec:
                                                     type: string
                                                   maxExpirationSeconds:
                                                     format: int32
+                                                    maximum: 2147483647
+                                                    minimum: -2147483648
                                                     type: integer
                                                   signerName:
                                                     type: string
@@ -7035,6 +7532,8 @@ spec:
                                                           type: string
                                                         mode:
                                                           format: int32
+                                                          maximum: 2147483647
+                                                          minimum: -2147483648
                                                           type: integer
                                                         path:
                                                           type: string
@@ -7133,6 +7632,8 @@ spec:
                                       properties:
                                         defaultMode:
                                           format: int32
+                                          maximum: 2147483647
+                                          minimum: -2147483648
                                           type: integer
                                         defaultUser:
                                           format: int64
@@ -7144,6 +7645,8 @@ spec:
                                                 type: string
                                               mode:
                                                 format: int32
+                                                maximum: 2147483647
+                                                minimum: -2147483648
                                                 type: integer
                                               path:
                                                 type: string
@@ -7190,6 +7693,8 @@ spec:
                         type: object
                       ttlSecondsAfterFinished:
                         format: int32
+                        maximum: 2147483647
+                        minimum: -2147483648
                         type: integer
                     type: object
                 type: object
@@ -7203,6 +7708,7 @@ spec:
               successfulJobsHistoryLimit:
                 default: 3
                 format: int32
+                maximum: 2147483647
                 minimum: 0
                 type: integer
               suspend:

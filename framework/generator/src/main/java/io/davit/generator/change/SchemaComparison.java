@@ -1,6 +1,7 @@
 package io.davit.generator.change;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.davit.generator.crd.TypeLimits;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.JSONSchemaProps;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.ValidationRule;
 import java.math.BigDecimal;
@@ -116,8 +117,8 @@ final class SchemaComparison {
 
     private void limits(String path, JSONSchemaProps before, JSONSchemaProps after) {
         values(path, before.getEnum(), after.getEnum());
-        least(path, "value", before.getMinimum(), after.getMinimum());
-        most(path, "value", before.getMaximum(), after.getMaximum());
+        least(path, "value", before.getMinimum(), chosen(after.getMinimum()));
+        most(path, "value", before.getMaximum(), chosen(after.getMaximum()));
         least(path, "length", before.getMinLength(), after.getMinLength());
         most(path, "length", before.getMaxLength(), after.getMaxLength());
         least(path, "number of elements", before.getMinItems(), after.getMinItems());
@@ -126,6 +127,7 @@ final class SchemaComparison {
         most(path, "number of keys", before.getMaxProperties(), after.getMaxProperties());
         format(path, before.getFormat(), after);
         patterns(after)
+                .filter(pattern -> !TypeLimits.isOfAType(pattern))
                 .filter(pattern -> patterns(before).noneMatch(pattern::equals))
                 .forEach(pattern -> add(path, "has to match %s now".formatted(pattern), CORRECT));
         after.getXKubernetesValidations().stream()
@@ -136,6 +138,11 @@ final class SchemaComparison {
             add(path, "no longer accepts null", CORRECT);
         }
         unique(path, before, after);
+    }
+
+    /** Null for the bound of a Java type: the operator could never read a value beyond it. */
+    private static @Nullable Double chosen(@Nullable Double bound) {
+        return bound == null || TypeLimits.isOfAType(bound) ? null : bound;
     }
 
     private void values(String path, List<JsonNode> before, List<JsonNode> after) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.BeanProperty;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.PropertyMetadata;
 import com.fasterxml.jackson.databind.jsonFormatVisitors.JsonObjectFormatVisitor;
+import com.fasterxml.jackson.databind.ser.AnyGetterWriter;
 import com.fasterxml.jackson.databind.type.TypeFactory;
 import io.davit.generator.constraint.Constraints;
 import io.fabric8.crd.generator.annotation.PreserveUnknownFields;
@@ -29,10 +30,12 @@ final class FieldReader {
     private static final Set<String> OF_ALL = Set.of("apiVersion", "kind", "metadata");
 
     private final SchemaReader schemas;
+    private final Deserialization deserialization;
     private final Complaints complaints;
     private final DefaultValues defaults;
 
-    FieldReader(SchemaReader schemas, Complaints complaints) {
+    FieldReader(SchemaReader schemas, Deserialization deserialization, Complaints complaints) {
+        this.deserialization = deserialization;
         this.schemas = schemas;
         this.complaints = complaints;
         this.defaults = new DefaultValues(complaints);
@@ -53,10 +56,11 @@ final class FieldReader {
 
             @Override
             public void optionalProperty(BeanProperty field) {
-                if (place.isRoot() && OF_ALL.contains(field.getName())) {
+                if (field instanceof AnyGetterWriter || (place.isRoot() && OF_ALL.contains(field.getName()))) {
                     return;
                 }
                 read(field, owner.getRawClass(), place).ifPresent(schema -> {
+                    deserialization.checkField(field, owner, schema, place.field(field.getName()));
                     properties.put(field.getName(), schema);
                     if (isRequired(field, schema)) {
                         required.add(field.getName());

@@ -1,7 +1,5 @@
 package io.davit.generator.crd;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.AnyType;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -11,19 +9,30 @@ import io.fabric8.kubernetes.api.model.MicroTime;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.JSONSchemaProps;
 import io.fabric8.kubernetes.api.model.runtime.RawExtension;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.URL;
+import java.nio.charset.Charset;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.OffsetDateTime;
+import java.time.ZoneId;
 import java.time.ZonedDateTime;
-import java.time.temporal.Temporal;
+import java.util.Currency;
 import java.util.Date;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TimeZone;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 /** Types whose form in JSON their classes do not tell. */
 final class KnownTypes {
@@ -34,9 +43,9 @@ final class KnownTypes {
 
     private static final Map<Class<?>, Supplier<JSONSchemaProps>> KNOWN = Map.ofEntries(
             Map.entry(Quantity.class, KnownTypes::quantity),
-            Map.entry(IntOrString.class, Schemas::intOrString),
-            Map.entry(Duration.class, () -> Schemas.string("duration")),
-            Map.entry(io.fabric8.kubernetes.api.model.Duration.class, () -> Schemas.string("duration")),
+            Map.entry(IntOrString.class, () -> TypeLimits.withRangeOf(int.class, Schemas.intOrString())),
+            Map.entry(Duration.class, KnownTypes::duration),
+            Map.entry(io.fabric8.kubernetes.api.model.Duration.class, KnownTypes::duration),
             Map.entry(Instant.class, () -> Schemas.string("date-time")),
             Map.entry(OffsetDateTime.class, () -> Schemas.string("date-time")),
             Map.entry(ZonedDateTime.class, () -> Schemas.string("date-time")),
@@ -51,26 +60,62 @@ final class KnownTypes {
             Map.entry(long.class, () -> Schemas.integer("int64")),
             Map.entry(Long.class, () -> Schemas.integer("int64")),
             Map.entry(byte[].class, () -> Schemas.string("byte")),
+            Map.entry(char[].class, Schemas::string),
+            Map.entry(ZoneId.class, Schemas::string),
             Map.entry(Object.class, Schemas::any),
             Map.entry(AnyType.class, Schemas::any),
             Map.entry(RawExtension.class, Schemas::resource),
-            Map.entry(GenericKubernetesResource.class, Schemas::resource),
-            Map.entry(ObjectNode.class, KnownTypes::anyObject));
+            Map.entry(GenericKubernetesResource.class, Schemas::resource));
+
+    /** The trees of Jackson 2 and 3, by name: an application need not have the latter. */
+    private static final Map<String, Supplier<JSONSchemaProps>> TREES = Map.of(
+            "com.fasterxml.jackson.databind.JsonNode", Schemas::any,
+            "com.fasterxml.jackson.databind.node.ObjectNode", KnownTypes::anyObject,
+            "com.fasterxml.jackson.databind.node.ArrayNode", () -> Schemas.array(Schemas.any()),
+            "tools.jackson.databind.JsonNode", Schemas::any,
+            "tools.jackson.databind.node.ObjectNode", KnownTypes::anyObject,
+            "tools.jackson.databind.node.ArrayNode", () -> Schemas.array(Schemas.any()));
+
+    /** Strings of which only the JVM can tell whether they are valid. */
+    private static final Set<Class<?>> PARSED = Set.of(
+            URI.class,
+            URL.class,
+            ZoneId.class,
+            TimeZone.class,
+            Locale.class,
+            Currency.class,
+            Charset.class,
+            Pattern.class,
+            Path.class,
+            InetAddress.class,
+            InetSocketAddress.class,
+            Class.class);
 
     private KnownTypes() {}
 
+    static boolean isParsed(Class<?> type) {
+        return PARSED.contains(type);
+    }
+
     static Optional<JSONSchemaProps> schema(Class<?> type) {
-        Supplier<JSONSchemaProps> known = KNOWN.get(type);
+        Supplier<JSONSchemaProps> known = KNOWN.getOrDefault(type, TREES.get(type.getName()));
         if (known != null) {
             return Optional.of(known.get());
         }
         if (type.isInterface() && (HasMetadata.class.isAssignableFrom(type) || type == KubernetesResource.class)) {
             return Optional.of(Schemas.resource());
         }
-        if (JsonNode.class.isAssignableFrom(type)) {
-            return Optional.of(Schemas.any());
-        }
-        return Temporal.class.isAssignableFrom(type) ? Optional.of(Schemas.string()) : Optional.empty();
+        return TypeLimits.pattern(type).map(pattern -> {
+            JSONSchemaProps schema = Schemas.string();
+            schema.setPattern(pattern);
+            return schema;
+        });
+    }
+
+    private static JSONSchemaProps duration() {
+        JSONSchemaProps schema = Schemas.string("duration");
+        schema.setPattern(TypeLimits.DURATION);
+        return schema;
     }
 
     private static JSONSchemaProps quantity() {

@@ -22,6 +22,11 @@ record Place(Class<?> kind, String path, List<Class<?>> around, Swaps swaps, Mar
         return path.isEmpty();
     }
 
+    /** Whether users write the value, and the operator reads it. */
+    boolean isInput() {
+        return !isRoot() && !path.equals(".status") && !path.startsWith(".status.");
+    }
+
     /** The field's own name. */
     String name() {
         return path.substring(path.lastIndexOf('.') + 1).replace("[*]", "");

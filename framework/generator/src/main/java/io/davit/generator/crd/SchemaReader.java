@@ -16,20 +16,30 @@ import com.fasterxml.jackson.databind.jsonFormatVisitors.JsonNumberFormatVisitor
 import com.fasterxml.jackson.databind.jsonFormatVisitors.JsonObjectFormatVisitor;
 import com.fasterxml.jackson.databind.jsonFormatVisitors.JsonStringFormatVisitor;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.JSONSchemaProps;
+import io.fabric8.kubernetes.api.model.apiextensions.v1.ValidationRuleBuilder;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** Describes types in the form in which Jackson writes them. */
 final class SchemaReader {
 
-    private final SerializerProvider serializers = new ObjectMapper().getSerializerProviderInstance();
+    private final ObjectMapper json = new ObjectMapper();
+    private final SerializerProvider serializers = json.getSerializerProviderInstance();
+    private final Deserialization deserialization;
+    private final Subtypes subtypes;
     private final Complaints complaints;
     private final FieldReader fields;
     private final ModelClasses models = new ModelClasses(this);
 
     SchemaReader(Complaints complaints) {
         this.complaints = complaints;
-        this.fields = new FieldReader(this, complaints);
+        this.deserialization = new Deserialization(json, complaints);
+        this.subtypes = new Subtypes(this, json.getDeserializationConfig(), complaints);
+        this.fields = new FieldReader(this, deserialization, complaints);
     }
 
     /** The schema of a type and, in its lists and maps, of the constraints on their elements. */
@@ -46,7 +56,7 @@ final class SchemaReader {
             return list(written, place);
         }
         if (type.isMapLikeType()) {
-            return Schemas.map(element(written.content(), place.elements()));
+            return map(written, place);
         }
         return visit(type, place);
     }
@@ -62,6 +72,33 @@ final class SchemaReader {
         JSONSchemaProps schema = Schemas.array(items);
         if (Set.class.isAssignableFrom(written.raw()) && isScalar(items)) {
             schema.setXKubernetesListType("set");
+        }
+        return schema;
+    }
+
+    /** A schema cannot restrict the keys of a map, other than by naming each or by a rule. */
+    private JSONSchemaProps map(Written written, Place place) {
+        JSONSchemaProps values = element(written.content(), place.elements());
+        JSONSchemaProps schema = Schemas.map(values);
+        JavaType key = written.type().getKeyType();
+        if (!place.isInput() || key.isTypeOrSuperTypeOf(String.class)) {
+            return schema;
+        }
+        if (key.isEnumType()) {
+            Map<String, JSONSchemaProps> constants = new TreeMap<>();
+            visit(key, place).getEnum().forEach(constant -> constants.put(constant.asText(), values));
+            schema.setAdditionalProperties(null);
+            schema.setProperties(constants);
+        } else if ((key.hasRawClass(Integer.class) || key.hasRawClass(Long.class)) && !place.isRepeated()) {
+            int digits = key.hasRawClass(Integer.class) ? 9 : 18;
+            schema.setXKubernetesValidations(List.of(new ValidationRuleBuilder()
+                    .withRule("self.all(key, key.matches('^(0|-?[1-9][0-9]{0,%d})$'))".formatted(digits - 1))
+                    .withMessage("keys must be integers of at most %d digits".formatted(digits))
+                    .build()));
+        } else {
+            complaints.mistake(
+                    "%s: the API server cannot check that keys are of type %s here; use String or an enum",
+                    place, key.getRawClass().getSimpleName());
         }
         return schema;
     }
@@ -87,6 +124,12 @@ final class SchemaReader {
         if (ModelClasses.contain(type.getRawClass())) {
             return models.schema(type.getRawClass(), place);
         }
+        return subtypes.schema(type, place).orElseGet(() -> bean(type, place));
+    }
+
+    /** The schema of this class itself, whatever subtypes it has. */
+    JSONSchemaProps bean(JavaType type, Place place) {
+        deserialization.checkCreation(type, place);
         Form form = new Form(place);
         form.setProvider(serializers);
         try {
@@ -94,7 +137,7 @@ final class SchemaReader {
         } catch (JsonMappingException e) {
             complaints.mistake("%s: %s", place, e.getOriginalMessage());
         }
-        return form.made;
+        return form.schema();
     }
 
     /** Is told by Jackson's serializers what they write. */
@@ -102,6 +145,7 @@ final class SchemaReader {
 
         private final Place place;
         private JSONSchemaProps made = Schemas.any();
+        private @Nullable JSONSchemaProps otherFields;
 
         Form(Place place) {
             this.place = place;
@@ -110,7 +154,30 @@ final class SchemaReader {
         @Override
         public JsonObjectFormatVisitor expectObjectFormat(JavaType type) {
             made = Schemas.object();
-            return fields.into(made, type, place.inside(type.getRawClass()));
+            Place inside = place.inside(type.getRawClass());
+            deserialization
+                    .anySetter(type)
+                    .ifPresent(values -> otherFields = read(new Written(values, null), inside.elements()));
+            JsonObjectFormatVisitor visitor = fields.into(made, type, inside);
+            visitor.setProvider(getProvider());
+            return visitor;
+        }
+
+        /** What was visited, with the fields that a {@code @JsonAnySetter} takes. */
+        JSONSchemaProps schema() {
+            if (otherFields == null || place.isRoot()) {
+                return made;
+            }
+            if (otherFields.equals(Schemas.any())) {
+                made.setXKubernetesPreserveUnknownFields(true);
+            } else if (made.getProperties().isEmpty()) {
+                made.setAdditionalProperties(Schemas.map(otherFields).getAdditionalProperties());
+            } else if (place.isInput()) {
+                complaints.mistake(
+                        "%s: a CRD cannot have both named fields and others of a given type; let @JsonAnySetter take Object, or use a Map field",
+                        place);
+            }
+            return made;
         }
 
         @Override
@@ -136,13 +203,16 @@ final class SchemaReader {
                                 case LONG -> "int64";
                                 default -> null;
                             });
+                    if (given == JsonParser.NumberType.INT) {
+                        TypeLimits.withRangeOf(type.getRawClass(), TypeLimits.withRangeOf(int.class, made));
+                    }
                 }
             };
         }
 
         @Override
         public JsonNumberFormatVisitor expectNumberFormat(JavaType type) {
-            made = Schemas.typed("number");
+            made = TypeLimits.withRangeOf(type.getRawClass(), Schemas.typed("number"));
             return new JsonNumberFormatVisitor.Base();
         }
 

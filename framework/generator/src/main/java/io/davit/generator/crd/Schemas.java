@@ -36,7 +36,7 @@ final class Schemas {
     static JSONSchemaProps integer(String format) {
         JSONSchemaProps schema = typed("integer");
         schema.setFormat(format);
-        return schema;
+        return format.equals("int32") ? TypeLimits.withRangeOf(int.class, schema) : schema;
     }
 
     static JSONSchemaProps oneOf(Collection<String> values) {

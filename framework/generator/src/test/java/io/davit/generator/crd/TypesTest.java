@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import com.fasterxml.jackson.annotation.JsonSubTypes;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.davit.generator.Golden;
@@ -24,6 +26,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -134,6 +137,79 @@ class TypesTest {
                         Mistaken.spec.number: the default 'ten' is not of type integer
                         Mistaken.spec.size: the default 'HUGE' is none of SMALL, large
                         Mistaken.spec.list: the default '[' is not of type array""");
+    }
+
+    public sealed interface Unmarked permits Plain {}
+
+    public record Plain(String name) implements Unmarked {}
+
+    @JsonTypeInfo(use = JsonTypeInfo.Id.CLASS)
+    public interface ByClass {}
+
+    @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "type")
+    public interface Unlisted {}
+
+    @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "type")
+    @JsonSubTypes({@JsonSubTypes.Type(Count.class), @JsonSubTypes.Type(Amount.class)})
+    public sealed interface Clashing {}
+
+    public record Count(int size) implements Clashing {}
+
+    public record Amount(String size) implements Clashing {}
+
+    public static final class NoCreator {
+        public final String name;
+
+        NoCreator(String first, String last) {
+            name = first + last;
+        }
+    }
+
+    public record Computed(String name) {
+        public boolean isLong() {
+            return name.length() > 10;
+        }
+    }
+
+    public record Unreadable(
+            Unmarked unmarked,
+            ByClass byClass,
+            Unlisted unlisted,
+            Clashing clashing,
+            NoCreator noCreator,
+            Computed computed,
+            Map<LocalDate, String> byDay) {}
+
+    @Group("test.example.com")
+    @Version("v1")
+    static class Unread extends CustomResource<Unreadable, Computed> {
+        private static final long serialVersionUID = 1;
+    }
+
+    @Test
+    void failTheBuildIfAnAcceptedValueWouldNotBeRead() {
+        assertThatThrownBy(() -> spec(Unread.class))
+                .isInstanceOfSatisfying(
+                        DefinitionMistakes.class,
+                        e -> assertThat(String.valueOf(e.getMessage()).lines())
+                                .extracting(line -> line.substring(0, line.indexOf(':')))
+                                .containsExactly(
+                                        "Unread.spec.unmarked",
+                                        "Unread.spec.byClass",
+                                        "Unread.spec.unlisted",
+                                        "Unread.spec.clashing.size",
+                                        "Unread.spec.noCreator",
+                                        "Unread.spec.computed.long",
+                                        "Unread.spec.byDay"));
+    }
+
+    @Test
+    void areNamedInAWarningIfOnlyTheJvmCanValidateThem() {
+        List<String> warnings = new ArrayList<>();
+
+        Definitions.of(List.of(Thing.class), warnings::add);
+
+        assertThat(warnings).singleElement().asString().startsWith("Thing.spec.address: the API server cannot tell");
     }
 
     private static JsonNode spec(Class<?> kind) {

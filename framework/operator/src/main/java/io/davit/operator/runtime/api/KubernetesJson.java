@@ -18,12 +18,17 @@ import com.fasterxml.jackson.databind.deser.BeanDeserializerModifier;
 import com.fasterxml.jackson.databind.deser.DeserializationProblemHandler;
 import com.fasterxml.jackson.databind.deser.std.DelegatingDeserializer;
 import com.fasterxml.jackson.databind.module.SimpleModule;
+import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.FieldsV1;
 import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +42,8 @@ public final class KubernetesJson {
     private static final String CONDITIONS = "conditions";
     private static final String GENERATION = "observedGeneration";
     private static final int BUFFERS = 16;
+    private static final boolean HAS_JACKSON_3 =
+            KubernetesJson.class.getResource("/tools/jackson/databind/JsonNode.class") != null;
 
     /** Jackson's usual buffers belong to a thread, and each reconcile has a new one. */
     private final ObjectMapper mapper = new ObjectMapper(JsonFactory.builder()
@@ -50,13 +57,22 @@ public final class KubernetesJson {
         mapper.configure(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES, false);
         // Go writes an empty list as null in some places.
         mapper.configOverride(List.class).setSetterInfo(JsonSetter.Value.forValueNulls(Nulls.AS_EMPTY));
-        mapper.setAnnotationIntrospector(new EmbeddedJson());
+        mapper.setAnnotationIntrospector(new Fabric8Overrides());
         mapper.addHandler(new StatusFields());
         SimpleModule module = new SimpleModule("davit");
         module.setDeserializerModifier(new Readers());
         module.addDeserializer(String.class, new SharedStrings());
         module.addDeserializer(Void.class, new NoStatus());
-        mapper.registerModule(module);
+        if (HAS_JACKSON_3) {
+            Jackson3Trees.addTo(module);
+        }
+        mapper.registerModules(
+                module, new SimpleModule("formats").setDeserializerModifier(new SchemaFormats()), new Jdk8Module());
+        // The API server rejects a null that a schema does not allow.
+        for (Class<?> optional : List.of(Optional.class, OptionalInt.class, OptionalLong.class, OptionalDouble.class)) {
+            mapper.configOverride(optional)
+                    .setIncludeAsProperty(JsonInclude.Value.construct(JsonInclude.Include.NON_ABSENT, null));
+        }
         serialization = new KubernetesSerialization(mapper, true);
     }
 

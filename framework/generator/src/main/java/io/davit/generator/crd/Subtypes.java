@@ -1,0 +1,108 @@
+package io.davit.generator.crd;
+
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.databind.DeserializationConfig;
+import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.introspect.AnnotatedClass;
+import com.fasterxml.jackson.databind.jsontype.NamedType;
+import io.fabric8.kubernetes.api.model.apiextensions.v1.JSONSchemaProps;
+import java.lang.reflect.Modifier;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** Describes polymorphic types: those with {@link JsonTypeInfo}. */
+final class Subtypes {
+
+    private final SchemaReader schemas;
+    private final DeserializationConfig config;
+    private final Complaints complaints;
+
+    Subtypes(SchemaReader schemas, DeserializationConfig config, Complaints complaints) {
+        this.schemas = schemas;
+        this.config = config;
+        this.complaints = complaints;
+    }
+
+    /** Empty if the type is not polymorphic. */
+    Optional<JSONSchemaProps> schema(JavaType type, Place place) {
+        AnnotatedClass base = config.introspectClassAnnotations(type).getClassInfo();
+        JsonTypeInfo info = base.getAnnotation(JsonTypeInfo.class);
+        return info == null || info.use() == JsonTypeInfo.Id.NONE
+                ? Optional.empty()
+                : Optional.of(schema(type, base, info, place));
+    }
+
+    private JSONSchemaProps schema(JavaType type, AnnotatedClass base, JsonTypeInfo info, Place place) {
+        String name = type.getRawClass().getSimpleName();
+        boolean deduced = info.use() == JsonTypeInfo.Id.DEDUCTION;
+        boolean named = info.use() == JsonTypeInfo.Id.NAME || info.use() == JsonTypeInfo.Id.SIMPLE_NAME;
+        if (!(deduced || named)
+                || info.include() == JsonTypeInfo.As.WRAPPER_ARRAY
+                || info.include() == JsonTypeInfo.As.EXTERNAL_PROPERTY) {
+            complaints.mistake(
+                    "%s: a CRD cannot describe the @JsonTypeInfo of %s; use NAME with a property or a wrapper object, or DEDUCTION",
+                    place, name);
+            return Schemas.any();
+        }
+        List<Union.Variant> variants = names(base, info).entrySet().stream()
+                .map(each -> new Union.Variant(
+                        each.getKey(),
+                        each.getValue(),
+                        variant(type, each.getKey(), place),
+                        each.getKey() == info.defaultImpl()))
+                .toList();
+        if (variants.isEmpty()) {
+            complaints.mistake("%s: %s names no subtypes; list them with @JsonSubTypes", place, name);
+            return Schemas.any();
+        }
+        if (named && info.include() == JsonTypeInfo.As.WRAPPER_OBJECT) {
+            return wrapper(variants);
+        }
+        String property = info.property().isEmpty() ? info.use().getDefaultPropertyName() : info.property();
+        return new Union(variants, deduced ? null : property, place, complaints).schema();
+    }
+
+    private JSONSchemaProps variant(JavaType base, Class<?> subtype, Place place) {
+        return subtype == base.getRawClass()
+                ? schemas.bean(base, place)
+                : schemas.bean(config.constructSpecializedType(base, subtype), place.inside(base.getRawClass()));
+    }
+
+    /** The concrete subtypes, each with the names that select it. */
+    private Map<Class<?>, Set<String>> names(AnnotatedClass base, JsonTypeInfo info) {
+        Map<Class<?>, Set<String>> names = new TreeMap<>(Comparator.comparing(Class::getName));
+        for (NamedType each : config.getSubtypeResolver().collectAndResolveSubtypesByTypeId(config, base)) {
+            Class<?> subtype = each.getType();
+            if (base.getRawType().isAssignableFrom(subtype) && !Modifier.isAbstract(subtype.getModifiers())) {
+                names.computeIfAbsent(subtype, any -> new TreeSet<>()).add(name(subtype, each.getName(), info));
+            }
+        }
+        return names;
+    }
+
+    private static String name(Class<?> subtype, @Nullable String given, JsonTypeInfo info) {
+        if (given != null) {
+            return given;
+        }
+        return info.use() == JsonTypeInfo.Id.SIMPLE_NAME
+                ? subtype.getSimpleName()
+                : subtype.getName().substring(subtype.getName().lastIndexOf('.') + 1);
+    }
+
+    /** Exactly one field, which is named after the subtype, as in a pod's volumes. */
+    private static JSONSchemaProps wrapper(List<Union.Variant> variants) {
+        Map<String, JSONSchemaProps> fields = new TreeMap<>();
+        variants.forEach(variant -> variant.names().forEach(name -> fields.put(name, variant.schema())));
+        JSONSchemaProps schema = Schemas.object();
+        schema.setProperties(fields);
+        schema.setMinProperties(1L);
+        schema.setMaxProperties(1L);
+        return schema;
+    }
+}

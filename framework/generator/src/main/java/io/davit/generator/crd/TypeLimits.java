@@ -1,0 +1,101 @@
+package io.davit.generator.crd;
+
+import io.fabric8.kubernetes.api.model.apiextensions.v1.JSONSchemaProps;
+import java.time.Duration;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.MonthDay;
+import java.time.OffsetTime;
+import java.time.Period;
+import java.time.Year;
+import java.time.YearMonth;
+import java.time.ZoneOffset;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+
+/**
+ * The ranges and patterns that keep out values which a Java type cannot hold.
+ *
+ * <p>A format alone does not: Kubernetes 1.34 does not check {@code int32}, and {@code duration} accepts any string that has a number with a unit in it.
+ */
+public final class TypeLimits {
+
+    private static final String COUNT = "[0-9]{1,12}";
+    private static final String GO_UNIT = "(ns|us|µs|μs|ms|s|m|h)";
+    private static final String WORD_UNIT =
+            "(ns|us|µs|ms|s|m|h|hr|d|w|wk|(nano|micro|milli)(second)?s?|(sec|second|min|minute|hour|day|week)s?)";
+
+    /** As in Go ({@code 1h30m}), with days, weeks and words ({@code 2 days}), or as in ISO 8601 ({@code PT1H30M}). */
+    static final String DURATION = "^(0|[-+]?((N(\\.[0-9]{0,9})?|\\.[0-9]{1,9})%s){1,8}|(N ?%s ?){1,8}"
+                    .replace("N", COUNT)
+                    .formatted(GO_UNIT, WORD_UNIT)
+            + "|[-+]?[Pp]([-+]?N[Dd])?([Tt]([-+]?N[Hh])?([-+]?N[Mm])?([-+]?N([.,][0-9]{1,9})?[Ss])?)?)$"
+                    .replace("N", COUNT);
+
+    private static final String MONTH_DAY =
+            "((0[1-9]|1[0-2])-(0[1-9]|1[0-9]|2[0-8])|(0[13-9]|1[0-2])-(29|30)|(0[13578]|1[02])-31)";
+    private static final String LEAP_YEAR = "([0-9]{2}(0[48]|[2468][048]|[13579][26])|([02468][048]|[13579][26])00)";
+    private static final String DATE = "([0-9]{4}-" + MONTH_DAY + "|" + LEAP_YEAR + "-02-29)";
+    private static final String TIME = "([01][0-9]|2[0-3]):[0-5][0-9](:[0-5][0-9](\\.[0-9]{1,9})?)?";
+    private static final String OFFSET = "(Z|[-+]((0[0-9]|1[0-7]):[0-5][0-9]|18:00))";
+    private static final String CHARACTER = "^[\\x{0}-\\x{FFFF}]$";
+
+    private static final Map<Class<?>, String> PATTERNS = Map.ofEntries(
+            Map.entry(Duration.class, DURATION),
+            Map.entry(LocalTime.class, "^" + TIME + "$"),
+            Map.entry(LocalDateTime.class, "^" + DATE + "T" + TIME + "Z?$"),
+            Map.entry(OffsetTime.class, "^" + TIME + OFFSET + "$"),
+            Map.entry(ZoneOffset.class, "^" + OFFSET + "$"),
+            Map.entry(Year.class, "^[0-9]{4}$"),
+            Map.entry(YearMonth.class, "^[0-9]{4}-(0[1-9]|1[0-2])$"),
+            Map.entry(MonthDay.class, "^--(" + MONTH_DAY + "|02-29)$"),
+            // At least one part follows the P.
+            Map.entry(Period.class, "^-?P(NY(NM)?(NW)?(ND)?|NM(NW)?(ND)?|NW(ND)?|ND)$".replace("N", "-?[0-9]{1,8}")),
+            Map.entry(UUID.class, "^[0-9a-fA-F]{8}(-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12}$"),
+            Map.entry(char.class, CHARACTER),
+            Map.entry(Character.class, CHARACTER));
+
+    private record Range(double minimum, double maximum) {}
+
+    private static final Range BYTE = new Range(Byte.MIN_VALUE, Byte.MAX_VALUE);
+    private static final Range SHORT = new Range(Short.MIN_VALUE, Short.MAX_VALUE);
+    private static final Range INT = new Range(Integer.MIN_VALUE, Integer.MAX_VALUE);
+    private static final Range FLOAT = new Range(-Float.MAX_VALUE, Float.MAX_VALUE);
+
+    private static final Map<Class<?>, Range> RANGES = Map.of(
+            byte.class, BYTE,
+            Byte.class, BYTE,
+            short.class, SHORT,
+            Short.class, SHORT,
+            int.class, INT,
+            Integer.class, INT,
+            float.class, FLOAT,
+            Float.class, FLOAT);
+
+    private TypeLimits() {}
+
+    /** Whether the pattern only says what a Java type can hold. Adding it rejects no value that an operator could read. */
+    public static boolean isOfAType(String pattern) {
+        return PATTERNS.containsValue(pattern);
+    }
+
+    /** The same for a minimum or maximum. */
+    public static boolean isOfAType(double bound) {
+        return bound == INT.minimum() || bound == INT.maximum() || Math.abs(bound) == FLOAT.maximum();
+    }
+
+    static Optional<String> pattern(Class<?> type) {
+        return Optional.ofNullable(PATTERNS.get(type));
+    }
+
+    /** Gives the schema the range of a number type, if that is narrower than the API server's own 64 bits. */
+    static JSONSchemaProps withRangeOf(Class<?> type, JSONSchemaProps schema) {
+        Range range = RANGES.get(type);
+        if (range != null) {
+            schema.setMinimum(range.minimum());
+            schema.setMaximum(range.maximum());
+        }
+        return schema;
+    }
+}

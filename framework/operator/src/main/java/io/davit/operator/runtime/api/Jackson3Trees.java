@@ -1,0 +1,51 @@
+package io.davit.operator.runtime.api;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.databind.DeserializationContext;
+import com.fasterxml.jackson.databind.JsonDeserializer;
+import com.fasterxml.jackson.databind.JsonSerializer;
+import com.fasterxml.jackson.databind.SerializerProvider;
+import com.fasterxml.jackson.databind.module.SimpleModule;
+import java.io.IOException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Lets the Jackson 2 of the Kubernetes client read and write the trees of Jackson 3, which Spring Boot applications have. Needs Jackson 3. */
+final class Jackson3Trees {
+
+    private Jackson3Trees() {}
+
+    static void addTo(SimpleModule module) {
+        module.addDeserializer(JsonNode.class, new Reader<>(JsonNode.class));
+        module.addDeserializer(ObjectNode.class, new Reader<>(ObjectNode.class));
+        module.addDeserializer(ArrayNode.class, new Reader<>(ArrayNode.class));
+        module.addSerializer(JsonNode.class, new Writer());
+    }
+
+    private static final class Reader<N extends JsonNode> extends JsonDeserializer<N> {
+
+        private final Class<N> type;
+
+        Reader(Class<N> type) {
+            this.type = type;
+        }
+
+        @Override
+        public N deserialize(JsonParser parser, DeserializationContext context) throws IOException {
+            JsonNode tree = JsonMapper.shared().valueToTree(context.readValue(parser, Object.class));
+            return type.isInstance(tree)
+                    ? type.cast(tree)
+                    : context.reportInputMismatch(type, "not a %s", type.getSimpleName());
+        }
+    }
+
+    private static final class Writer extends JsonSerializer<JsonNode> {
+        @Override
+        public void serialize(JsonNode tree, JsonGenerator to, SerializerProvider provider) throws IOException {
+            provider.defaultSerializeValue(JsonMapper.shared().treeToValue(tree, Object.class), to);
+        }
+    }
+}

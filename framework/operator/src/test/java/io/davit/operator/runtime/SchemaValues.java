@@ -1,0 +1,136 @@
+package io.davit.operator.runtime;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.github.curiousoddman.rgxgen.RgxGen;
+import java.math.BigInteger;
+import java.util.Base64;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.IntStream;
+
+/** Generates values from a CRD's schema: at its limits and, now and then, just beyond them. The API server decides which are valid. */
+final class SchemaValues {
+
+    private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
+    private static final List<String> WORDS =
+            List.of("a", "", "b c", "ü", "😀", "0", "17", "-3", "007", "3000000000", "true", "null", "1.5d", "P1M");
+
+    private static final String DATE = "(1[6-9]|[2-8][0-9])[0-9]{2}-(0[1-9]|1[0-2])-[0-2][1-8]";
+    private static final String DATE_TIME = DATE
+            + "[Tt][01][0-9]:[0-5][0-9]:[0-5][0-9]([.,][0-9]{1,12})?([Zz]|[-+][01][0-7]:[03]0|[-+][2-9][0-9]:[0-9]{2})(Tx)?";
+
+    private final Random random;
+
+    SchemaValues(long seed) {
+        random = new Random(seed);
+    }
+
+    JsonNode of(JsonNode schema) {
+        if (schema.has("enum") && often()) {
+            return schema.get("enum").get(random.nextInt(schema.get("enum").size()));
+        }
+        if (schema.has("x-kubernetes-int-or-string")) {
+            return random.nextBoolean() ? integer(schema) : string(schema);
+        }
+        if (schema.has("x-kubernetes-embedded-resource")) {
+            ObjectNode resource =
+                    NODES.objectNode().put("apiVersion", "v1").put("kind", pick(List.of("ConfigMap", "Other")));
+            resource.putObject("metadata").put("name", "a");
+            resource.putObject("data").set("a", random.nextBoolean() ? NODES.textNode("b") : NODES.objectNode());
+            return resource;
+        }
+        return switch (schema.path("type").asText()) {
+            case "object" -> object(schema);
+            case "array" -> {
+                ArrayNode array = NODES.arrayNode();
+                IntStream.rangeClosed(0, random.nextInt(2)).forEach(any -> array.add(of(schema.path("items"))));
+                yield array;
+            }
+            case "string" -> string(schema);
+            case "integer" -> integer(schema);
+            case "number" -> NODES.numberNode(pick(List.of(0.5, -1.25, 1e10, 3e38, 4e38, -1e300, 7.0)));
+            case "boolean" -> NODES.booleanNode(random.nextBoolean());
+            default -> any(3);
+        };
+    }
+
+    private ObjectNode object(JsonNode schema) {
+        ObjectNode object = NODES.objectNode();
+        JsonNode fields = schema.path("properties");
+        // Few of many, so that a value of a large type is still valid now and then.
+        fields.properties().forEach(field -> {
+            boolean required = schema.path("required")
+                    .valueStream()
+                    .anyMatch(name -> name.asText().equals(field.getKey()));
+            if (required || random.nextInt(Math.max(2, fields.size() / 2)) == 0) {
+                object.set(field.getKey(), of(field.getValue()));
+            }
+        });
+        if (schema.has("additionalProperties")) {
+            object.set(pick(WORDS), of(schema.get("additionalProperties")));
+        }
+        if (schema.has("x-kubernetes-preserve-unknown-fields")) {
+            object.set("other", any(2));
+        }
+        return object;
+    }
+
+    private JsonNode string(JsonNode schema) {
+        if (!often()) {
+            return NODES.textNode(pick(WORDS));
+        }
+        if (schema.has("pattern")) {
+            return matching(schema.get("pattern").asText());
+        }
+        return switch (schema.path("format").asText()) {
+            case "date" -> matching(DATE);
+            case "date-time" -> matching(DATE_TIME);
+            case "byte" -> {
+                byte[] bytes = new byte[1 + random.nextInt(6)];
+                random.nextBytes(bytes);
+                yield NODES.textNode(Base64.getEncoder().encodeToString(bytes));
+            }
+            default -> NODES.textNode(pick(WORDS));
+        };
+    }
+
+    private JsonNode matching(String pattern) {
+        String text = RgxGen.parse(pattern).generate(random);
+        // Half a surrogate pair is not text.
+        return NODES.textNode(text.chars().anyMatch(each -> Character.isSurrogate((char) each)) ? "a" : text);
+    }
+
+    private JsonNode integer(JsonNode schema) {
+        BigInteger edge = switch (random.nextInt(4)) {
+            case 0 -> BigInteger.valueOf(schema.path("minimum").asLong(Long.MIN_VALUE));
+            case 1 -> BigInteger.valueOf(schema.path("maximum").asLong(Long.MAX_VALUE));
+            case 2 -> BigInteger.TWO.pow(pick(List.of(7, 8, 15, 16, 31, 32)));
+            default -> BigInteger.TWO;
+        };
+        return NODES.numberNode(edge.add(BigInteger.valueOf(random.nextInt(3) - 1L)));
+    }
+
+    private JsonNode any(int depth) {
+        return switch (random.nextInt(depth == 0 ? 4 : 7)) {
+            case 0 -> NODES.textNode(pick(WORDS));
+            case 1 -> NODES.numberNode(random.nextLong());
+            case 2 -> NODES.numberNode(random.nextDouble());
+            case 3 -> NODES.booleanNode(random.nextBoolean());
+            case 4 -> NODES.arrayNode().add(any(depth - 1)).addNull();
+            case 5 -> NODES.objectNode().set(pick(WORDS), any(depth - 1));
+            default ->
+                NODES.objectNode().put("apiVersion", "v1").put("kind", "Pod").set("spec", any(depth - 1));
+        };
+    }
+
+    private boolean often() {
+        return random.nextInt(6) > 0;
+    }
+
+    private <T> T pick(List<T> from) {
+        return from.get(random.nextInt(from.size()));
+    }
+}
