@@ -42,6 +42,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -317,7 +318,10 @@ class FailuresTest {
         plain.setMetadata(Items.meta("plain").build());
         server.client().resource(plain).create();
 
-        server.await(Plain.class, "plain", it -> new Plain.Status("written").equals(it.getStatus()));
+        // Kubernetes rejects undeclared fields with a 500, which the client alone would retry for 19 seconds.
+        server.client()
+                .resource(plain)
+                .waitUntilCondition(it -> new Plain.Status("written").equals(it.getStatus()), 15, TimeUnit.SECONDS);
         assertThat(awaitEvent("plain", "Busy").getMessage()).isEqualTo("work: the backend is busy");
     }
 

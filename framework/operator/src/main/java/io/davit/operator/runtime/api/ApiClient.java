@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 public final class ApiClient {
 
     private static final long PAGE = 500;
-    private static final String APPLY = "application/apply-patch+yaml";
+    static final String APPLY = "application/apply-patch+yaml";
     private static final String MERGE = "application/merge-patch+json";
     private static final String JSON = "application/json";
 
@@ -144,6 +144,17 @@ public final class ApiClient {
             }
             return e.getCode() == 404;
         }
+    }
+
+    /**
+     * Whether a write was rejected for its content. Server-side apply reports an undeclared field or a value of the wrong type, and etcd an object
+     * that is too large, as an internal error.
+     */
+    public static boolean isInvalid(KubernetesClientException rejection) {
+        String message = String.valueOf(rejection.getMessage());
+        return Set.of(400, 413, 422).contains(rejection.getCode())
+                || Stream.of("failed to create typed patch object", "request is too large", "larger than max")
+                        .anyMatch(message::contains);
     }
 
     /** Whether a write was refused because its object is gone or replaced. A conflict alone is no sign of that, so the server is asked. */

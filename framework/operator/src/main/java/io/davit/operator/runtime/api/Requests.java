@@ -5,6 +5,9 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fabric8.kubernetes.api.model.Status;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.RequestConfig;
+import io.fabric8.kubernetes.client.RequestConfigBuilder;
+import io.fabric8.kubernetes.client.http.HttpClient;
 import io.fabric8.kubernetes.client.http.HttpRequest;
 import io.fabric8.kubernetes.client.http.HttpResponse;
 import java.io.IOException;
@@ -17,16 +20,28 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /** Sends requests and waits for their answers; whatever is no success is a {@link KubernetesClientException}. */
-record Requests(KubernetesClient client, ObjectMapper json, Duration timeout) {
+record Requests(KubernetesClient client, HttpClient retriesOnce, ObjectMapper json, Duration timeout) {
 
     private static final String JSON = "application/json";
+
+    Requests(KubernetesClient client, ObjectMapper json, Duration timeout) {
+        this(client, retryingOnce(client), json, timeout);
+    }
+
+    private static HttpClient retryingOnce(KubernetesClient client) {
+        RequestConfig config = new RequestConfigBuilder(
+                        client.getConfiguration().getRequestConfig())
+                .withRequestRetryBackoffLimit(1)
+                .build();
+        return client.getHttpClient().newBuilder().tag(config).build();
+    }
 
     Requests through(KubernetesClient other) {
         return new Requests(other, json, timeout);
     }
 
     byte[] read(String path, String accept) {
-        return exchange("GET", path, request(path, accept));
+        return exchange(client.getHttpClient(), "GET", path, request(path, accept));
     }
 
     /** Makes something of an answer. */
@@ -44,13 +59,25 @@ record Requests(KubernetesClient client, ObjectMapper json, Duration timeout) {
 
     /** @return the answer as it came */
     byte[] tell(String method, String path, String contentType, @Nullable Object body) {
-        return exchange(method, path, request(path, JSON).method(method, contentType, written(method, path, body)));
+        HttpRequest.Builder request = request(path, JSON).method(method, contentType, written(method, path, body));
+        if (contentType.equals(ApiClient.APPLY)) {
+            // The client retries each 500 for many seconds, during which an invalid object would hold a worker.
+            try {
+                return exchange(retriesOnce, method, path, request);
+            } catch (KubernetesClientException e) {
+                boolean mayPass = e.getCode() == 429 || e.getCode() >= 500 || e.getCause() instanceof IOException;
+                if (!mayPass || ApiClient.isInvalid(e)) {
+                    throw e;
+                }
+            }
+        }
+        return exchange(client.getHttpClient(), method, path, request);
     }
 
     /** Returns when the answer begins. It fails when nothing comes for longer than this time. */
     InputStream stream(String path, String accept, Duration silence) {
-        HttpResponse<InputStream> response =
-                answer("GET", path, request(path, accept), silence.plus(timeout), InputStream.class);
+        HttpResponse<InputStream> response = answer(
+                client.getHttpClient(), "GET", path, request(path, accept), silence.plus(timeout), InputStream.class);
         if (response.isSuccessful()) {
             return response.body();
         }
@@ -87,8 +114,8 @@ record Requests(KubernetesClient client, ObjectMapper json, Duration timeout) {
         }
     }
 
-    private byte[] exchange(String method, String path, HttpRequest.Builder request) {
-        HttpResponse<byte[]> response = answer(method, path, request, timeout, byte[].class);
+    private byte[] exchange(HttpClient http, String method, String path, HttpRequest.Builder request) {
+        HttpResponse<byte[]> response = answer(http, method, path, request, timeout, byte[].class);
         if (!response.isSuccessful()) {
             throw refused(method, path, response.code(), response.body());
         }
@@ -96,12 +123,9 @@ record Requests(KubernetesClient client, ObjectMapper json, Duration timeout) {
     }
 
     private <B> HttpResponse<B> answer(
-            String method, String path, HttpRequest.Builder request, Duration silence, Class<B> body) {
-        CompletableFuture<HttpResponse<B>> answer = client.getHttpClient()
-                .sendAsync(
-                        request.timeout(silence.toMillis(), TimeUnit.MILLISECONDS)
-                                .build(),
-                        body);
+            HttpClient http, String method, String path, HttpRequest.Builder request, Duration silence, Class<B> body) {
+        CompletableFuture<HttpResponse<B>> answer = http.sendAsync(
+                request.timeout(silence.toMillis(), TimeUnit.MILLISECONDS).build(), body);
         try {
             return answer.get(timeout.toMillis() + 1000, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {

@@ -97,7 +97,8 @@ public final class StatusWriter<P extends HasMetadata> {
                     missingSubresource(resource).ifPresent(failures);
                     return Optional.empty();
                 }
-                if (!isInvalid(e) || (values == null && conditions.isEmpty())) {
+                boolean isInvalid = !(e instanceof KubernetesClientException rejected) || ApiClient.isInvalid(rejected);
+                if (!isInvalid || (values == null && conditions.isEmpty())) {
                     throw e;
                 }
                 invalid.accept("the reported status was rejected: " + e.getMessage());
@@ -107,15 +108,6 @@ public final class StatusWriter<P extends HasMetadata> {
                 values = null;
             }
         }
-    }
-
-    /** Server-side apply reports a value of the wrong type, and etcd one that is too large, as an internal error. */
-    private static boolean isInvalid(RuntimeException thrown) {
-        String message = String.valueOf(thrown.getMessage());
-        return !(thrown instanceof KubernetesClientException rejection)
-                || Set.of(400, 413, 422).contains(rejection.getCode())
-                || Stream.of("failed to create typed patch object", "too large", "larger than max")
-                        .anyMatch(message::contains);
     }
 
     /** Empty if the status was not found because the resource was deleted meanwhile. */
