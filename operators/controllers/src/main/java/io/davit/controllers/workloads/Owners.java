@@ -10,7 +10,16 @@ import java.util.Optional;
 /** The one owner of an object that controls it. */
 public final class Owners {
 
+    private static final int LONGEST_NAME = 253;
+
     private Owners() {}
+
+    /** The name of a ReplicaSet or ControllerRevision: the owner's name, truncated if necessary, and the hash. */
+    public static String revisionName(HasMetadata owner, String hash) {
+        String name = owner.getMetadata().getName();
+        int room = LONGEST_NAME - hash.length() - 1;
+        return (name.length() <= room ? name : name.substring(0, room).replaceFirst("\\.$", "")) + "-" + hash;
+    }
 
     public static Optional<OwnerReference> controllerOf(HasMetadata object) {
         return references(object).stream()

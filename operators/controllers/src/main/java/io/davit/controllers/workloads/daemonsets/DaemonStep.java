@@ -5,6 +5,7 @@ import static io.davit.controllers.workloads.Amounts.orZero;
 
 import io.davit.controllers.workloads.Amounts;
 import io.davit.controllers.workloads.Dependents;
+import io.davit.controllers.workloads.Owners;
 import io.davit.controllers.workloads.PodMaker;
 import io.davit.controllers.workloads.Pods;
 import io.davit.controllers.workloads.revisions.History;
@@ -229,7 +230,7 @@ final class DaemonStep {
         Stream<String> hashes = places.stream()
                 .flatMap(place -> place.pods().stream())
                 .map(pod -> Objects.toString(pod.getMetadata().getLabels().get(DaemonPod.REVISION), ""));
-        hashes.forEach(hash -> used.add(set.getMetadata().getName() + "-" + hash));
+        hashes.forEach(hash -> used.add(Owners.revisionName(set, hash)));
         history.cleanUp(
                 revisions, used, Objects.requireNonNullElse(set.getSpec().getRevisionHistoryLimit(), 10));
     }

@@ -26,7 +26,7 @@ final class NewReplicaSet {
         return new ReplicaSetBuilder()
                 .withNewMetadata()
                 .withNamespace(deployment.getMetadata().getNamespace())
-                .withName(deployment.getMetadata().getName() + "-" + hash)
+                .withName(Owners.revisionName(deployment, hash))
                 .withLabels(template.getMetadata().getLabels())
                 .withOwnerReferences(Owners.reference(deployment))
                 .endMetadata()

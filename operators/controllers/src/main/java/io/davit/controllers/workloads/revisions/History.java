@@ -123,7 +123,7 @@ public final class History<O extends HasMetadata> {
         return new ControllerRevisionBuilder()
                 .withNewMetadata()
                 .withNamespace(owner.getMetadata().getNamespace())
-                .withName(owner.getMetadata().getName() + "-" + hash)
+                .withName(Owners.revisionName(owner, hash))
                 .withLabels(template.apply(owner).getMetadata().getLabels())
                 .addToLabels(HASH, hash)
                 .withAnnotations(annotations(owner))
