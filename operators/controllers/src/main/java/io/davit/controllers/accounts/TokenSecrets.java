@@ -4,6 +4,7 @@ import io.davit.operator.runtime.controller.Cluster;
 import io.davit.operator.runtime.controller.Controller;
 import io.davit.operator.runtime.watch.Key;
 import io.davit.operator.runtime.watch.Watched;
+import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.api.model.ServiceAccount;
@@ -48,7 +49,7 @@ public final class TokenSecrets implements Controller {
         return key -> {
             Secret secret = secrets.get(key).orElse(null);
             if (secret != null && !secret.isMarkedForDeletion()) {
-                keep(cluster.client(), secret, accounts.get(accountOf(secret)).orElse(null), authority);
+                keep(cluster, secret, accounts.get(accountOf(secret)).orElse(null), authority);
             }
             return Next.change();
         };
@@ -60,19 +61,20 @@ public final class TokenSecrets implements Controller {
                 secret.getMetadata().getAnnotations().getOrDefault(ACCOUNT, ""));
     }
 
-    private static void keep(
-            KubernetesClient client, Secret secret, @Nullable ServiceAccount watched, String authority) {
-        // the Secret may be known before its account
+    private static void keep(Cluster cluster, Secret secret, @Nullable ServiceAccount watched, String authority) {
+        KubernetesClient client = cluster.client();
+        String uid = secret.getMetadata().getAnnotations().getOrDefault(UID, "");
+        // the Secret may be known before its account, also before one that replaces another
         ServiceAccount account = watched == null
+                        || (!uid.isEmpty() && !uid.equals(watched.getMetadata().getUid()))
                 ? client.serviceAccounts()
                         .inNamespace(accountOf(secret).namespace())
                         .withName(accountOf(secret).name())
                         .get()
                 : watched;
-        String uid = secret.getMetadata().getAnnotations().getOrDefault(UID, "");
         if (account == null
                 || (!uid.isEmpty() && !uid.equals(account.getMetadata().getUid()))) {
-            client.resource(secret).delete();
+            cluster.api().deleteUnchanged(secret, DeletionPropagation.BACKGROUND);
             return;
         }
         Map<String, String> data = secret.getData() == null ? Map.of() : secret.getData();

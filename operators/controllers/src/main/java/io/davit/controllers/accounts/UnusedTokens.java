@@ -10,6 +10,7 @@ import io.davit.operator.runtime.controller.Controller;
 import io.davit.operator.runtime.watch.Key;
 import io.davit.operator.runtime.watch.Watched;
 import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.ServiceAccount;
@@ -65,7 +66,7 @@ public final class UnusedTokens implements Controller {
                     switch (fate(secret, today, needed)) {
                         case STAYS -> {}
                         case IS_REFUSED -> writer.patchMetadata(secret, refused(today));
-                        case GOES -> writer.delete(secret);
+                        case GOES -> cluster.api().deleteUnchanged(secret, DeletionPropagation.BACKGROUND);
                     }
                 }
             }

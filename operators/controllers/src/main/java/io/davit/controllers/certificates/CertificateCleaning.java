@@ -5,6 +5,7 @@ import io.davit.operator.runtime.controller.Controller;
 import io.davit.operator.runtime.watch.Key;
 import io.davit.operator.runtime.watch.Watched;
 import io.davit.pki.Pem;
+import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.certificates.v1.CertificateSigningRequest;
 import io.fabric8.kubernetes.api.model.certificates.v1.CertificateSigningRequestCondition;
 import java.security.GeneralSecurityException;
@@ -38,7 +39,7 @@ public final class CertificateCleaning implements Controller {
             if (left.isPositive()) {
                 return Next.after(left);
             }
-            cluster.client().resource(request.get()).delete();
+            cluster.api().deleteUnchanged(request.get(), DeletionPropagation.BACKGROUND);
             return Next.change();
         };
     }

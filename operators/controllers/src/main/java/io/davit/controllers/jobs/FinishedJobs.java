@@ -38,10 +38,8 @@ public final class FinishedJobs implements Controller {
             if (left.isPositive()) {
                 return Next.after(left);
             }
-            cluster.client()
-                    .resource(job.get())
-                    .withPropagationPolicy(DeletionPropagation.FOREGROUND)
-                    .delete();
+            // The cached Job may have been replaced, or its time extended.
+            cluster.api().deleteUnchanged(job.get(), DeletionPropagation.FOREGROUND);
             return Next.change();
         };
     }

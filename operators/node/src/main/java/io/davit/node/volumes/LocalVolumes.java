@@ -7,6 +7,7 @@ import io.davit.operator.runtime.controller.Controller;
 import io.davit.operator.runtime.event.EventRecorder;
 import io.davit.operator.runtime.watch.Key;
 import io.davit.operator.runtime.watch.Watched;
+import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.LocalVolumeSource;
 import io.fabric8.kubernetes.api.model.Node;
@@ -75,7 +76,7 @@ public final class LocalVolumes implements Controller {
             } else {
                 volumes.get(key)
                         .filter(this::isLeft)
-                        .ifPresent(volume -> cluster.api().delete(volume));
+                        .ifPresent(volume -> cluster.api().deleteUnchanged(volume, DeletionPropagation.BACKGROUND));
             }
             return Next.change();
         };

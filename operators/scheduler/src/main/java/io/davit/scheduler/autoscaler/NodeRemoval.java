@@ -65,7 +65,7 @@ final class NodeRemoval {
                 .filter(pod -> name.equals(pod.getSpec().getNodeName()) && !EvictionRules.isOfEachNode(pod))
                 .toList();
         if (left.isEmpty()) {
-            cluster.client().nodes().withName(name).delete();
+            cluster.api().delete(node);
             machines.stop(name);
             tell(node, Type.Normal, REASON, "node removed by cluster autoscaler");
             return;
