@@ -39,14 +39,18 @@
       <artifactId>jakarta.validation-api</artifactId>
     </dependency>
 
-    <!-- The endpoints of the chart's startup, liveness and readiness probes. -->
+    <!-- Health probes and Prometheus metrics, which the chart turns on. -->
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-starter-webflux</artifactId>
+    </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-actuator</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.springframework.boot</groupId>
-      <artifactId>spring-boot-starter-webflux</artifactId>
+      <groupId>io.micrometer</groupId>
+      <artifactId>micrometer-registry-prometheus</artifactId>
     </dependency>
 
     <!-- While you develop: an API server inside the application, and live reloads. Optional dependencies stay out of the packaged jar. -->

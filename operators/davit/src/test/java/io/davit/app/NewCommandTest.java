@@ -35,11 +35,15 @@ class NewCommandTest {
                 .content()
                 .contains("package org.acme.shop.shoppages;", "@Group(\"shop.acme.org\")");
         assertThat(shop.resolve("src/test/resources/hello.yaml")).content().startsWith("apiVersion: shop.acme.org/v1");
+        assertThat(shop.resolve("src/main/chart/files/rbac/aggregated.yaml"))
+                .content()
+                .contains("edit: [webpages.shop.acme.org]");
         assertThat(shop.resolve("pom.xml"))
                 .content()
                 .contains(
                         "<groupId>org.acme.shop</groupId>",
                         "<artifactId>shop-pages</artifactId>",
+                        "micrometer-registry-prometheus",
                         "<java.version>25</java.version>")
                 .doesNotContain("@");
         try (Stream<Path> files = Files.walk(shop)) {
