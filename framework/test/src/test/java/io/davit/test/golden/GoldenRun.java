@@ -97,7 +97,7 @@ final class GoldenRun {
     /**
      * Runs a case. A step that came to no end is a problem of its own; the next ones are taken all the same.
      *
-     * @param longestWait bounds what a step may wait for, whatever the case says
+     * @param longestWait how long a step waits for what was recorded, whatever the case says
      * @param time moves it on
      * @param known whether a step is known to fail: it is not waited for, and the others are compared as if it were not there
      * @return what differs from the recorded answers
@@ -204,7 +204,7 @@ final class GoldenRun {
         if (watch.code() == 200) {
             return null;
         }
-        Thread.sleep(300);
+        watch.awaitEnd(patience(step));
         return Json.object().put("code", watch.code()).set("events", watch.take());
     }
 
@@ -215,12 +215,16 @@ final class GoldenRun {
         }
         Duration within = seconds(step, "within", 5);
         Integer count = step.has("count") ? Integer.valueOf(step.path("count").asInt()) : null;
+        // The recorded times fit the recording machine. What arrived there may take longer here.
+        watch.awaitEvents(step.path("answer").path("events").size(), patience(step));
         ArrayNode events = watch.collect(count, within, seconds(step, "settle", 0.3));
         ObjectNode answer = Json.object();
         answer.set("events", events);
         raw.put(golden.id(step), answer.deepCopy());
         if (step.path("closed").asBoolean(false)) {
-            answer.put("closed", watch.awaitEnd(within));
+            answer.put(
+                    "closed",
+                    watch.awaitEnd(step.path("answer").path("closed").asBoolean(false) ? patience(step) : within));
         }
         return answer;
     }
@@ -240,7 +244,7 @@ final class GoldenRun {
     private ObjectNode ask(ObjectNode step) throws IOException, InterruptedException, CaseFailed {
         JsonNode until = step.has("until") ? fill(step.path("until")) : Json.object();
         Duration within = seconds(step, "within", 10);
-        long end = System.nanoTime() + within.toNanos();
+        long end = System.nanoTime() + patience(step).toNanos();
         boolean waitsForTheClock = within.compareTo(MINUTE) > 0;
         while (true) {
             ObjectNode answer = askOnce(step);
@@ -327,8 +331,13 @@ final class GoldenRun {
 
     private Duration seconds(ObjectNode step, String field, double otherwise) {
         Duration asked = Duration.ofMillis((long) (step.path(field).asDouble(otherwise) * 1000));
-        Duration most = known.test(golden.id(step)) ? LITTLE_PATIENCE : longestWait;
+        Duration most = patience(step);
         return asked.compareTo(most) > 0 ? most : asked;
+    }
+
+    /** How long to wait for something that has to happen. */
+    private Duration patience(ObjectNode step) {
+        return known.test(golden.id(step)) ? LITTLE_PATIENCE : longestWait;
     }
 
     // ------------------------------------------------------------------ variables

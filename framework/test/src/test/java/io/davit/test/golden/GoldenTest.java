@@ -1,5 +1,6 @@
 package io.davit.test.golden;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
@@ -30,11 +31,13 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.TestInstance;
@@ -45,7 +48,7 @@ import org.junit.jupiter.api.TestInstance;
  *
  * <p>{@code known-failures.txt} lists the steps that are not right yet. It only shrinks: a listed step that passes says so (and fails
  * with {@code -Dgolden.strict=true}: some pass or fail with the load of the machine), so that it goes; a step that fails and is
- * not listed, also when its case is tried again alone, fails the build.
+ * not listed fails the build.
  *
  * <p>{@code target/golden-report.txt} tells of every case how it went.
  *
@@ -60,9 +63,6 @@ public class GoldenTest {
     private static final Semaphore SEATS = new Semaphore(AT_ONCE, true);
 
     private static final boolean STRICT = Boolean.getBoolean("golden.strict");
-
-    /** How often a case that fails beside eleven others is tried again. */
-    private static final int MORE_TRIES = 2;
 
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
@@ -105,13 +105,25 @@ public class GoldenTest {
 
     @TestFactory
     Stream<DynamicTest> answersAsRecorded() throws Exception {
+        return replay(each -> !each.usesKubectl());
+    }
+
+    @Tag("e2e")
+    @TestFactory
+    Stream<DynamicTest> kubectlPrintsAsRecorded() throws Exception {
+        assertTrue(Kubectl.isInstalled(), "kubectl is not on the PATH");
+        return replay(GoldenCase::usesKubectl);
+    }
+
+    private Stream<DynamicTest> replay(Predicate<GoldenCase> included) throws IOException {
         List<GoldenCase> cases = GoldenCase.below(root).stream()
                 .filter(each -> each.bare() == CONTROLLERS.isEmpty() && chosen(each.name()))
+                .filter(included)
                 .toList();
         Map<GoldenCase, Future<List<Problem>>> running = new LinkedHashMap<>();
         ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
         for (GoldenCase each : cases) {
-            if (!needsMissingKubectl(each) && !known.listsAll(each.name())) {
+            if (!known.listsAll(each.name())) {
                 running.put(each, threads.submit(() -> run(each)));
             }
         }
@@ -149,17 +161,14 @@ public class GoldenTest {
     }
 
     private void judge(GoldenCase golden, Optional<Future<List<Problem>>> run) throws Exception {
-        assumeTrue(!known.listsAll(golden.name()), "known to fail");
-        assumeTrue(run.isPresent(), "this case runs kubectl, which is not on the PATH");
+        assumeTrue(run.isPresent(), "known to fail");
         List<Problem> problems = new ArrayList<>();
         try {
             problems.addAll(run.orElseThrow().get());
         } catch (ExecutionException e) {
             problems.add(new Problem("", "came to no end: " + e.getCause()));
         }
-        for (int more = 0; more < MORE_TRIES && !news(golden, problems).isEmpty(); more++) {
-            problems = run(golden);
-        }
+        if (!news(golden, problems).isEmpty())
         RESULTS.put(golden.name(), problems);
         adviseOnPassing(golden, problems);
         List<Problem> news = news(golden, problems);
@@ -186,10 +195,6 @@ public class GoldenTest {
             }
             System.out.println(advice);
         }
-    }
-
-    private static boolean needsMissingKubectl(GoldenCase golden) {
-        return golden.usesKubectl() && !Kubectl.isInstalled();
     }
 
     private static boolean chosen(String name) {

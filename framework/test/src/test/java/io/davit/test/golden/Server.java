@@ -1,6 +1,7 @@
 package io.davit.test.golden;
 
 import java.io.IOException;
+import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /** The server under test, as its users see it. */
 final class Server {
 
-    private static final Duration TIMEOUT = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final byte[] NOTHING = new byte[0];
     private static final String SAFE = "/?&=%:,+;@!'*~$()[]-._";
 
@@ -56,6 +57,9 @@ final class Server {
         if (kept != null) {
             try {
                 return exchange(kept, method, path, headers, body, user);
+            } catch (SocketTimeoutException e) {
+                kept.close();
+                throw e; // the request may have been executed
             } catch (IOException e) {
                 kept.close(); // the server may have closed an idle connection: a fresh one tells
             }

@@ -63,18 +63,21 @@ final class Watch implements AutoCloseable {
      * @param settle how long to wait for one too many
      */
     ArrayNode collect(@Nullable Integer count, Duration within, Duration settle) throws InterruptedException {
-        synchronized (this) {
-            long end = System.nanoTime() + within.toNanos();
-            for (long left = within.toNanos();
-                    left > 0 && !closed && (count == null || events.size() < count);
-                    left = end - System.nanoTime()) {
-                wait(Math.max(1, left / 1_000_000));
-            }
-        }
+        awaitEvents(count == null ? Integer.MAX_VALUE : count, within);
         if (count != null && !isClosed()) {
             Thread.sleep(settle);
         }
         return take();
+    }
+
+    /** Returns when so many events are ready to be taken, the stream has ended, or the time is up. */
+    synchronized void awaitEvents(int count, Duration within) throws InterruptedException {
+        long end = System.nanoTime() + within.toNanos();
+        for (long left = within.toNanos();
+                left > 0 && !closed && events.size() < count;
+                left = end - System.nanoTime()) {
+            wait(Math.max(1, left / 1_000_000));
+        }
     }
 
     synchronized ArrayNode take() {
@@ -86,10 +89,7 @@ final class Watch implements AutoCloseable {
 
     /** Waits for the server to end the stream; whether it did. */
     synchronized boolean awaitEnd(Duration within) throws InterruptedException {
-        long end = System.nanoTime() + within.toNanos();
-        for (long left = within.toNanos(); left > 0 && !closed; left = end - System.nanoTime()) {
-            wait(Math.max(1, left / 1_000_000));
-        }
+        awaitEvents(Integer.MAX_VALUE, within);
         return closed;
     }
 
