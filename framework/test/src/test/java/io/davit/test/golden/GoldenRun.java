@@ -18,6 +18,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -174,7 +175,9 @@ final class GoldenRun {
     private void compare(ObjectNode step, JsonNode want, JsonNode got) {
         Set<String> loose =
                 texts(step.has("loose") ? step.path("loose") : golden.content().path("loose"));
-        Differences.between(want, got, loose).forEach(problem -> problems.add(new Problem(golden.id(step), problem)));
+        UnaryOperator<JsonNode> neutral = step.has("kubectl") ? Kubectl::neutral : UnaryOperator.identity();
+        Differences.between(neutral.apply(want), neutral.apply(got), loose)
+                .forEach(problem -> problems.add(new Problem(golden.id(step), problem)));
     }
 
     // ------------------------------------------------------------------ steps

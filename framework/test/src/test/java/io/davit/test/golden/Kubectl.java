@@ -12,7 +12,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Runs the kubectl on the PATH with a kubeconfig of its own. */
@@ -84,6 +86,32 @@ final class Kubectl {
         text = text.replaceAll("/tmp/(LIVE|MERGED)-\\d+", "/tmp/$1-<n>");
         text = LOG_LINE.matcher(text).replaceAll("");
         return text.replaceAll("  +", "  ");
+    }
+
+    /** A recorded or a present result, without what depends on the release of kubectl (1.32 to 1.34) or on the order of its maps. */
+    static JsonNode neutral(JsonNode printed) {
+        JsonNode copy = printed.deepCopy();
+        for (String stream : List.of("out", "err")) {
+            if (copy instanceof ObjectNode result && result.path(stream).isString()) {
+                result.put(stream, neutral(result.path(stream).stringValue()));
+            }
+        }
+        if (copy instanceof ObjectNode result && result.path("err").asString("").isEmpty()) {
+            result.remove("err");
+        }
+        return copy;
+    }
+
+    private static String neutral(String printed) {
+        String text = printed.replaceAll("deleted from \\S+ namespace", "deleted")
+                .replaceAll("(?m)^Error: ", "error: ")
+                .replaceAll("(?m)^ +creationTimestamp: null\\n", "")
+                .replaceAll("(?m)^Flag --\\S+ has been deprecated.*\\n", "")
+                .replaceAll("(?m)^Namespace: .*\\n(?=Selector: .*\\nNode-Selector: )", "")
+                .replace("ConfigMapOptional:  <nil>", "Optional:  false");
+        return text.contains("unable to drain node")
+                ? Stream.of(text.split("[\\[\\]\\n]|, ")).sorted().collect(Collectors.joining("\n"))
+                : text;
     }
 
     private static String config(Server server, String user, String namespace) {
