@@ -34,7 +34,9 @@ final class Normaliser {
     private static final Pattern JWT = Pattern.compile("\\beyJ[\\w-]+\\.[\\w-]+\\.[\\w-]+");
     private static final Pattern AGE = Pattern.compile("(\\d+[smhdy])+");
     private static final Pattern ADDRESS = Pattern.compile("\\b10\\.0\\.\\d+\\.\\d+\\b");
-    private static final Pattern NUMBER = Pattern.compile("\\b\\d{2,}\\b");
+    /** Also matches a whole UUID, so that a group of its digits is not taken for a version. */
+    private static final Pattern NUMBER = Pattern.compile(UUID.pattern() + "|\\b\\d{2,}\\b");
+
     private static final Pattern DIGITS = Pattern.compile("\\d+");
     private static final Pattern GENERATE_NAME = Pattern.compile("\"generateName\":\"([^\"$]+)\"");
     private static final Set<String> AGES =

@@ -20,6 +20,16 @@ class NormaliserTest {
             "127.0.0.1:6443");
 
     @Test
+    void doesNotTakeAPartOfAUidForAVersion() {
+        Normaliser fresh = new Normaliser("", Map.of(), "localhost:1");
+        var answer = Json.object().put("kind", "Pod").put("message", "56d22d4d-387f-4321-90be-1cae897031b1 at 4321");
+        answer.putObject("metadata").put("name", "web").put("uid", "u").put("resourceVersion", "4321");
+        fresh.learn(answer);
+
+        assertThat(fresh.value(answer, false).path("message").asString()).isEqualTo("<uid:1> at <rv:1>");
+    }
+
+    @Test
     void numbersUidsByFirstAppearance() {
         assertThat(shape("[\"" + UID + "\",\"" + OTHER + "\",\"of " + UID + "\"]"))
                 .isEqualTo("[\"<uid:1>\",\"<uid:2>\",\"of <uid:1>\"]");
