@@ -168,7 +168,7 @@ public class GoldenTest {
         } catch (ExecutionException e) {
             problems.add(new Problem("", "came to no end: " + e.getCause()));
         }
-        if (!news(golden, problems).isEmpty()) RESULTS.put(golden.name(), problems);
+        RESULTS.put(golden.name(), problems);
         adviseOnPassing(golden, problems);
         List<Problem> news = news(golden, problems);
         if (!news.isEmpty()) {
