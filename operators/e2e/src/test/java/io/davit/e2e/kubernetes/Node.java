@@ -71,7 +71,8 @@ final class Node {
 
     /** Applies manifests; those without a namespace go to {@code default}. */
     String apply(String manifests) throws IOException, InterruptedException {
-        return run("kubectl apply -f " + file(manifests));
+        // Older versions of kubectl parse a file that starts with a brace as JSON.
+        return run("kubectl apply -f " + file("---\n" + manifests));
     }
 
     /** Writes a temporary file, and returns its quoted path. */
