@@ -1,5 +1,6 @@
 package io.davit.app;
 
+import static io.davit.test.OptionalFault.UNREADABLE_NEIGHBOR;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.operator.runtime.controller.Controller;
@@ -149,7 +150,7 @@ class ControllerFaultsTest {
     }
 
     @Order(EARLY)
-    @ExploreFaults
+    @ExploreFaults(include = UNREADABLE_NEIGHBOR)
     @Running({
         "persistentvolume-binder-controller",
         "persistentvolume-protection-controller",
@@ -291,7 +292,7 @@ class ControllerFaultsTest {
         cluster.await(StatefulSet.class, "db", it -> it.getStatus().getReplicas() == 2);
     }
 
-    @ExploreFaults
+    @ExploreFaults(include = UNREADABLE_NEIGHBOR)
     @Running("daemonset-controller")
     void aDaemonSetHasOnePodOnANode(KubernetesClient client) {
         node(client);
@@ -413,7 +414,7 @@ class ControllerFaultsTest {
         until(Duration.ofSeconds(30), () -> cluster.list(Pod.class).isEmpty());
     }
 
-    @ExploreFaults
+    @ExploreFaults(include = UNREADABLE_NEIGHBOR)
     @Running("scheduler")
     void aPodWaitsForANodeAndIsBound(KubernetesClient client) {
         pod("");

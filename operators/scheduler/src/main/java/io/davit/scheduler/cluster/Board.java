@@ -1,5 +1,6 @@
 package io.davit.scheduler.cluster;
 
+import io.davit.operator.runtime.api.Unreadable;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.Collection;
@@ -41,6 +42,11 @@ public final class Board {
 
     public void put(Node node) {
         String name = node.getMetadata().getName();
+        if (Unreadable.of(node).isPresent()) {
+            // Its taints may be missing, so it gets no pods.
+            removeNode(name);
+            return;
+        }
         NodeState before = nodes.get(name);
         NodeState after = new NodeState(node, before != null ? List.copyOf(before.pods()) : on(name, placed));
         (before != null ? before.nominated() : on(name, nominated)).forEach(after::nominate);

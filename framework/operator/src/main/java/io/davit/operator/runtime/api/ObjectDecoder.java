@@ -38,8 +38,10 @@ final class ObjectDecoder<T extends HasMetadata> {
     /** A placeholder leaves out what is nested deeper. */
     private static final int MAX_DEPTH = 100;
 
-    /** How many values are left out one at a time; then only the metadata is kept. */
+    /** How many values are left out one at a time; then the whole spec or status is. */
     private static final int MAX_ATTEMPTS = 8;
+
+    private static final List<String> SECTIONS = List.of("spec", "status");
 
     private static final int MAX_PATH_LENGTH = 200;
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
@@ -98,12 +100,17 @@ final class ObjectDecoder<T extends HasMetadata> {
     }
 
     private T readablePart(ObjectNode tree) throws IOException {
-        for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+        for (int attempt = 0; attempt < MAX_ATTEMPTS + SECTIONS.size() + 1; attempt++) {
             try {
                 return json.treeToValue(tree, type);
             } catch (JsonProcessingException | RuntimeException e) {
                 List<Reference> path = path(e);
-                if (path.isEmpty() || !remove(tree, path) || !tree.has("metadata")) {
+                if (path.isEmpty()) {
+                    break;
+                }
+                boolean whole = path.size() == 1 || attempt >= MAX_ATTEMPTS;
+                boolean smaller = (whole && clear(tree, path.getFirst().getFieldName())) || remove(tree, path);
+                if (!smaller || !tree.has("metadata")) {
                     break;
                 }
             }
@@ -117,6 +124,12 @@ final class ObjectDecoder<T extends HasMetadata> {
         } catch (ReflectiveOperationException e) {
             throw new IOException(type.getName() + " needs a constructor without parameters", e);
         }
+    }
+
+    /** Empties the spec or status instead of removing it: code that iterates over a cache expects both. */
+    private static boolean clear(ObjectNode tree, @Nullable String field) {
+        ObjectNode empty = NODES.objectNode();
+        return field != null && SECTIONS.contains(field) && !empty.equals(tree.replace(field, empty));
     }
 
     /** Removes the value at the path or, if there is none, the closest value around it. */

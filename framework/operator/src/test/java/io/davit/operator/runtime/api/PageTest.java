@@ -10,11 +10,13 @@ import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.resource.v1.ResourceClaim;
 import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.model.annotation.Group;
 import io.fabric8.kubernetes.model.annotation.Version;
 import java.io.IOException;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -70,6 +72,17 @@ class PageTest {
                         "Pod n/b cannot be read: spec.containers[0].ports[0].containerPort is not a valid Integer",
                         "readable");
         assertThat(pods.get(1).getSpec().getNodeName()).isEqualTo("one");
+    }
+
+    @Test
+    void emptiesASpecThatHasNothingReadableOrTooManyUnreadableValues() throws IOException {
+        String ports = String.join(",", Collections.nCopies(20, "{\"containerPort\": 3000000000}"));
+
+        List<Pod> pods = items(Pod.class, "{\"metadata\": {\"name\": \"a\"}, \"spec\": [[]]}", """
+                {"metadata": {"name": "b"}, "spec": {"containers": [{"ports": [%s]}]}, "status": {"phase": "Running"}}""".formatted(ports));
+
+        assertThat(pods).extracting(Pod::getSpec).containsExactly(new PodSpec(), new PodSpec());
+        assertThat(pods.get(1).getStatus().getPhase()).isEqualTo("Running");
     }
 
     @Test

@@ -9,6 +9,7 @@ import io.davit.controllers.workloads.Owners;
 import io.davit.controllers.workloads.PodMaker;
 import io.davit.controllers.workloads.Pods;
 import io.davit.controllers.workloads.revisions.History;
+import io.davit.operator.runtime.api.Unreadable;
 import io.davit.operator.runtime.controller.Cluster;
 import io.davit.operator.runtime.controller.Controller.Next;
 import io.davit.operator.runtime.event.EventRecorder;
@@ -80,7 +81,9 @@ final class DaemonStep {
                 .filter(pod -> !pods.isDeleted(pod))
                 .sorted(OLDEST_FIRST)
                 .toList();
+        // The taints of an unreadable node may be missing, so its pods are neither created nor deleted.
         return nodes.stream()
+                .filter(node -> Unreadable.of(node).isEmpty())
                 .map(node -> {
                     String name = node.getMetadata().getName();
                     return new Place(
