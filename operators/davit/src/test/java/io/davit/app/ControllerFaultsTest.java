@@ -310,6 +310,15 @@ class ControllerFaultsTest {
     }
 
     @ExploreFaults
+    @Running(value = "job-controller", always = true)
+    void aJobPastItsDeadlineCountsItsDeletedPodOnce() {
+        apply("batch/v1", "Job", "late", "spec: {activeDeadlineSeconds: 600, " + JOB_SPEC + "}");
+        cluster.await(Job.class, "late", it -> Objects.equals(it.getStatus().getActive(), 1));
+        until(Duration.ofMinutes(11), () -> cluster.list(Pod.class).isEmpty());
+        cluster.await(Job.class, "late", it -> Objects.equals(it.getStatus().getFailed(), 1));
+    }
+
+    @ExploreFaults
     @Running("ttl-after-finished-controller")
     void aFinishedJobGoes() {
         apply("batch/v1", "Job", "once", "spec: {ttlSecondsAfterFinished: 600, " + JOB_SPEC + "}");

@@ -9,12 +9,21 @@ import io.davit.operator.runtime.watch.Key;
 import io.davit.operator.runtime.watch.Watched;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** Lets pods go that are held until they are counted. None may be counted twice, so it is known here before the watch reports it. */
 final class Release {
 
     private final Writer writer;
     private final Watched<Pod> pods;
+
+    /**
+     * Released pods, by UID, that no longer exist but are still in the informer's cache. Removing the last finalizer deletes a terminating pod, and the response
+     * then has no new {@code resourceVersion} by which the cache would prefer it to the pod with the finalizer.
+     */
+    private final Map<String, Pod> gone = new ConcurrentHashMap<>();
 
     Release(Cluster cluster, Watched<Pod> pods) {
         this.writer = new Writer(cluster.api());
@@ -24,12 +33,14 @@ final class Release {
     /** Whether the pod still waits to be counted. */
     boolean isHeld(Pod pod) {
         return JobPods.isTracked(pod)
-                && pods.get(Key.of(pod))
-                        .filter(now -> JobPods.isTracked(now)
-                                && now.getMetadata()
-                                        .getUid()
-                                        .equals(pod.getMetadata().getUid()))
-                        .isPresent();
+                && !gone.containsKey(pod.getMetadata().getUid())
+                && cached(pod).filter(JobPods::isTracked).isPresent();
+    }
+
+    private Optional<Pod> cached(Pod pod) {
+        return pods.get(Key.of(pod))
+                .filter(now ->
+                        now.getMetadata().getUid().equals(pod.getMetadata().getUid()));
     }
 
     void letGo(Pod pod) {
@@ -43,11 +54,23 @@ final class Release {
                 .filter(each -> !each.equals(JobPods.TRACKING))
                 .forEach(left::add);
         try {
-            pods.wrote(writer.patchMetadata(pod, metadata));
+            Pod released = writer.patchMetadata(pod, metadata);
+            pods.wrote(released);
+            if (released.getMetadata()
+                    .getResourceVersion()
+                    .equals(pod.getMetadata().getResourceVersion())) {
+                markGone(pod);
+            }
         } catch (KubernetesClientException e) {
             if (e.getCode() != 404) {
                 throw e;
             }
+            markGone(pod);
         }
+    }
+
+    private void markGone(Pod pod) {
+        gone.values().removeIf(each -> cached(each).isEmpty());
+        gone.put(pod.getMetadata().getUid(), pod);
     }
 }
