@@ -18,9 +18,11 @@ import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The threads that all connections share do nothing that takes long, whatever clients ask for. */
+@Tag("e2e")
 class EventLoopTest {
 
     private static final String MAPS = "/api/v1/namespaces/default/configmaps";

@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** HTTP/2 is offered beside HTTP/1.1; its streams don't hold up each other. */
@@ -58,6 +59,7 @@ class Http2Test {
     }
 
     @Test
+    @Tag("e2e")
     void aStoppedWatchDoesNotHoldUpOthersOfItsConnection() throws Exception {
         write("POST", MAPS, 0);
         try (InputStream stopped = watch();

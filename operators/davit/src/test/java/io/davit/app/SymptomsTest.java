@@ -26,11 +26,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** What usually goes wrong in a cluster, made on purpose: Events and {@code davit explain} name the cause. */
+@Tag("e2e")
 class SymptomsTest {
 
     private static final String OBJECTS = """

@@ -16,10 +16,12 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Writers, collections and deletions in many orders, request by request, some of them killed, frozen or with a wrong clock. */
+@Tag("e2e")
 class CollectionOrderTest {
 
     private static final int ORDERS = Integer.getInteger("davit.repository.orders", 75);

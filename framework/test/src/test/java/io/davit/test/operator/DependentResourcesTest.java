@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * JOSDK's own matching of dependents, by server-side apply and without it, finds what it wanted in what the server has defaulted: it comes
  * to rest, and stays there however often it looks.
  */
+@Tag("e2e")
 class DependentResourcesTest {
 
     @RegisterExtension

@@ -18,12 +18,14 @@ import io.fabric8.kubernetes.api.model.resource.v1.ResourceClaim;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.annotation.Configuration;
 
 /** With {@code davit.test.nodes=1}. */
 @OperatorTest
+@Tag("e2e")
 class LivingClusterTest {
 
     @Configuration(proxyBeanMethods = false)

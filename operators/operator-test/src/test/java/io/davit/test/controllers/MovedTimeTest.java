@@ -20,12 +20,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.annotation.Configuration;
 
 /** What takes minutes in a cluster takes none in a test. With {@code davit.test.nodes=1}. */
 @OperatorTest
+@Tag("e2e")
 class MovedTimeTest {
 
     private static final Duration MINUTE = Duration.ofMinutes(1);

@@ -21,10 +21,12 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A pool of simulated nodes grows for pods without room, and shrinks when they are gone. */
+@Tag("e2e")
 class NodePoolsTest {
 
     @RegisterExtension

@@ -16,12 +16,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.annotation.Configuration;
 
 /** How rollouts go, and what becomes of those that get stuck. With {@code davit.test.nodes=1}. */
 @OperatorTest
+@Tag("e2e")
 class RolloutsTest {
 
     private static final String BROKEN = "nowhere.invalid/web:2";
