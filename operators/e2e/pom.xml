@@ -109,6 +109,8 @@
         </executions>
         <configuration>
           <argLine>${tests.jit} -XX:+UseSerialGC</argLine>
+          <!-- Tests build on each other, and a rerun in a new cluster would hide a container restart. -->
+          <rerunFailingTestsCount>0</rerunFailingTestsCount>
           <systemPropertyVariables>
             <davit.version>${project.version}</davit.version>
             <spring-boot.version>${spring-boot.version}</spring-boot.version>
