@@ -304,7 +304,8 @@ class LockOutTest {
     @Test
     void anErrorIsNamedAtOnce() {
         Webhooks webhooks = start();
-        assertThatThrownBy(() -> run("shop", "deep")).hasMessageContaining("image-policy.pods.core failed: java.lang.StackOverflowError: too deep");
+        assertThatThrownBy(() -> run("shop", "deep"))
+                .hasMessageContaining("image-policy.pods.core failed: java.lang.StackOverflowError: too deep");
         webhooks.stop();
     }
 }
