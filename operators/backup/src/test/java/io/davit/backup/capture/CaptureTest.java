@@ -1,6 +1,7 @@
 package io.davit.backup.capture;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -73,6 +74,9 @@ class CaptureTest {
                           "versions":[{"name":"v1","served":true,"storage":true,"schema":{"openAPIV3Schema":
                            {"type":"object","x-kubernetes-preserve-unknown-fields":true}}}]}}""".formatted(kind)),
                 JsonNode.class);
+        await().pollDelay(Duration.ZERO)
+                .ignoreExceptions()
+                .until(() -> client.raw("/apis/example.com/v1/boats" + kind) != null);
     }
 
     private static void write(int kind, int number, int value) {
