@@ -114,7 +114,7 @@ abstract class BundledOperatorsContract {
         node.run("kubectl create clusterrolebinding restore --clusterrole=cluster-admin --serviceaccount="
                 + backupServiceAccount());
         try {
-            node.apply(atOffsite(guide.yaml("kind: Restore")));
+            node.apply(atOffsite(Guide.page("restore.md").yaml("kind: Restore")));
             node.awaitCondition("restore/shop-again", "Ready");
         } finally {
             node.run("kubectl delete clusterrolebinding restore");
