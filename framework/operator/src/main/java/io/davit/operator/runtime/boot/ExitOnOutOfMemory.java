@@ -36,6 +36,10 @@ final class ExitOnOutOfMemory implements SmartLifecycle, UncaughtExceptionHandle
     private volatile @Nullable UncaughtExceptionHandler previous;
     private volatile boolean running;
 
+    /** Released on the error: linking and running the code that prints it needs heap. */
+    @SuppressWarnings("UnusedVariable")
+    private volatile byte @Nullable [] reserve;
+
     ExitOnOutOfMemory(boolean enabled) {
         this.enabled = enabled;
     }
@@ -52,6 +56,8 @@ final class ExitOnOutOfMemory implements SmartLifecycle, UncaughtExceptionHandle
     @Override
     public void start() {
         if (enabled) {
+            // G1 reuses only whole regions, which are up to 1/1024 of the heap.
+            reserve = new byte[Math.clamp(runtime.maxMemory() / 1024, 1 << 20, 32 << 20)];
             previous = Thread.getDefaultUncaughtExceptionHandler();
             Thread.setDefaultUncaughtExceptionHandler(this);
         }
@@ -85,6 +91,7 @@ final class ExitOnOutOfMemory implements SmartLifecycle, UncaughtExceptionHandle
         Throwable cause = failure;
         for (int depth = 0; cause != null && depth < MAX_CAUSES; depth++, cause = cause.getCause()) {
             if (cause instanceof OutOfMemoryError) {
+                reserve = null;
                 try {
                     System.err.write(MESSAGE, 0, MESSAGE.length);
                     failure.printStackTrace();
