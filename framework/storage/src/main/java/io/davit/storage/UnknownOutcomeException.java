@@ -1,11 +1,28 @@
 package io.davit.storage;
 
-/** Nobody can say whether a write was done: the answer did not come. Whoever goes on must read first. */
+/** A write may or may not have been applied. The caller must read the key before it continues. */
 public final class UnknownOutcomeException extends StoreException {
 
     private static final long serialVersionUID = 1L;
 
+    private final boolean timeout;
+
+    /** The store did not respond in time. */
     public UnknownOutcomeException(String message, Throwable cause) {
+        this(message, cause, true);
+    }
+
+    private UnknownOutcomeException(String message, Throwable cause, boolean timeout) {
         super(message, cause);
+        this.timeout = timeout;
+    }
+
+    /** The store responded with an error that it also reports for applied writes. */
+    public static UnknownOutcomeException ambiguousError(String message, Throwable cause) {
+        return new UnknownOutcomeException(message, cause, false);
+    }
+
+    public boolean isTimeout() {
+        return timeout;
     }
 }

@@ -58,7 +58,7 @@ public final class Statuses {
                 new ApiException(
                         passing.isOverloaded() ? Reason.TOO_MANY_REQUESTS : Reason.SERVICE_UNAVAILABLE, message, LATER);
             // Without a time to try again: clients would then repeat by themselves what may have been done.
-            case UnknownOutcomeException _ -> new ApiException(Reason.TIMEOUT, message);
+            case UnknownOutcomeException unknown when unknown.isTimeout() -> new ApiException(Reason.TIMEOUT, message);
             default -> ApiException.internal(message);
         };
     }

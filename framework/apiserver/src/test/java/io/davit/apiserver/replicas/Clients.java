@@ -129,6 +129,8 @@ final class Clients {
             case 500 -> {
                 assertThat(said).contains("etcd is full");
                 refused.increment();
+                // etcd applies the writes that it committed before it raised the alarm, and still reports the error.
+                note(name, new Step(began, Long.MAX_VALUE, write));
             }
             case 0, 504 -> note(name, new Step(began, Long.MAX_VALUE, write));
             default -> throw new AssertionError("a write was answered with " + said);

@@ -131,6 +131,9 @@ class FailingEtcdTest {
                         }
                     })
                     .isInstanceOf(StoreException.class)
+                    .isInstanceOfSatisfying(
+                            UnknownOutcomeException.class,
+                            e -> assertThat(e.isTimeout()).isFalse())
                     .hasMessageContaining("etcd is full");
             Entry first = store.get("/registry/0").orElseThrow();
             assertThat(store.compareAndSet(first.key(), first.modRevision(), null))

@@ -22,7 +22,7 @@ enum Failure {
     COMPACTED,
     /** The revision is yet to come. */
     FUTURE,
-    /** The database has reached its quota: only reads and deletions work. */
+    /** The database has reached its quota: only reads and deletions work. Writes that were committed before the alarm are applied despite the error. */
     FULL,
     BUSY,
     TOO_LARGE,
@@ -31,6 +31,10 @@ enum Failure {
     /** No answer came: it may have been done. */
     UNANSWERED,
     REFUSED;
+
+    private static final String QUOTA_REACHED =
+            "etcd is full: it takes deletions only until its history is compacted, its members are"
+                    + " defragmented and the alarm is disarmed (etcdctl defrag, etcdctl alarm disarm)";
 
     static Failure of(StatusRuntimeException e) {
         Status status = e.getStatus();
@@ -60,10 +64,7 @@ enum Failure {
         return switch (this) {
             case COMPACTED, FUTURE -> new RevisionRefusedException(this == COMPACTED, e);
             case FULL ->
-                new StoreException(
-                        "etcd is full: it takes deletions only until its history is compacted, its members are"
-                                + " defragmented and the alarm is disarmed (etcdctl defrag, etcdctl alarm disarm)",
-                        e);
+                write ? UnknownOutcomeException.ambiguousError(QUOTA_REACHED, e) : new StoreException(QUOTA_REACHED, e);
             case BUSY -> UnavailableException.overloaded("etcd has too much to do: try again (" + why + ")", e);
             case TOO_LARGE ->
                 new StoreException("etcd refuses a value of this size: its flag --max-request-bytes sets the limit", e);
