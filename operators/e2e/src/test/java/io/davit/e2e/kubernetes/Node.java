@@ -39,6 +39,11 @@ final class Node {
         terminal.run(cluster("up"));
     }
 
+    void start(String version, String serviceCidr) throws IOException, InterruptedException {
+        terminal.run("export SERVICE_CIDR=" + serviceCidr);
+        start(version);
+    }
+
     void stop() throws IOException, InterruptedException {
         terminal.run(cluster("down"));
     }
@@ -73,6 +78,22 @@ final class Node {
     String apply(String manifests) throws IOException, InterruptedException {
         // Older versions of kubectl parse a file that starts with a brace as JSON.
         return run("kubectl apply -f " + file("---\n" + manifests));
+    }
+
+    /** Creates an empty local PersistentVolume, and returns its directory. */
+    Path provisionVolume(String name) throws IOException, InterruptedException {
+        Path data = Files.createDirectory(directory.resolve(name));
+        apply("""
+                apiVersion: v1
+                kind: PersistentVolume
+                metadata: {name: %s}
+                spec:
+                  capacity: {storage: 1Gi}
+                  accessModes: [ReadWriteOnce]
+                  local: {path: %s}
+                  nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [{key: kubernetes.io/hostname, operator: Exists}]}]}}
+                """.formatted(name, data));
+        return data;
     }
 
     /** Writes a temporary file, and returns its quoted path. */

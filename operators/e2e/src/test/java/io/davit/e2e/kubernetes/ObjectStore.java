@@ -21,9 +21,12 @@ final class ObjectStore {
         this.node = node;
     }
 
-    /** The server stops with the node. */
     static ObjectStore start(Node node) throws IOException, InterruptedException {
-        Path buckets = node.directory().resolve("buckets");
+        return start(node, node.directory().resolve("buckets"));
+    }
+
+    /** The server stops with the node; its data stays in {@code buckets}. */
+    static ObjectStore start(Node node, Path buckets) throws IOException, InterruptedException {
         Files.createDirectories(buckets.resolve("backups"));
         node.run("""
                 command -v versitygw

@@ -3,8 +3,6 @@ package io.davit.e2e.kubernetes;
 import static io.davit.e2e.Terminal.quote;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 
 /** The application that the guide backs up: the namespace {@code shop}, with a Deployment that mounts the PVC {@code uploads}. */
 record Shop(Node node) {
@@ -49,7 +47,7 @@ record Shop(Node node) {
 
     /** Deploys it, and fills its volume with data that does not compress. */
     void deploy(int megabytes) throws IOException, InterruptedException {
-        provisionVolume("uploads-1");
+        node.provisionVolume("uploads-1");
         node.apply(MANIFESTS);
         exec("mkdir /uploads/photos && echo hello >/uploads/note && head -c %d /dev/urandom >/uploads/photos/raw"
                 .formatted(megabytes * 1_000_000L));
@@ -64,25 +62,11 @@ record Shop(Node node) {
     void destroy() throws IOException, InterruptedException {
         node.run("kubectl delete namespace shop && kubectl delete persistentvolume uploads-1 && rm -r "
                 + quote(node.directory().resolve("uploads-1")));
-        provisionVolume("uploads-2");
+        node.provisionVolume("uploads-2");
     }
 
     private String exec(String script) throws IOException, InterruptedException {
         node.run("kubectl --namespace shop rollout status deployment/web --timeout 3m");
         return node.run("kubectl --namespace shop exec deployment/web -- sh -c " + quote(script));
-    }
-
-    private void provisionVolume(String name) throws IOException, InterruptedException {
-        Path data = Files.createDirectory(node.directory().resolve(name));
-        node.apply("""
-                apiVersion: v1
-                kind: PersistentVolume
-                metadata: {name: %s}
-                spec:
-                  capacity: {storage: 1Gi}
-                  accessModes: [ReadWriteOnce]
-                  local: {path: %s}
-                  nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [{key: kubernetes.io/hostname, operator: Exists}]}]}}
-                """.formatted(name, data));
     }
 }
