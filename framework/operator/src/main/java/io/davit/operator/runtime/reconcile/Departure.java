@@ -16,7 +16,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -103,51 +102,12 @@ final class Departure<P extends HasMetadata> {
             return;
         }
         try {
-            Arguments arguments =
-                    new Arguments(operator.api(), complete, now, Map.of(), method -> present(complete, method));
-
-            operator.methods().call(step, arguments.of(step));
+            operator.methods().call(step, new CleanupArguments<>(operator, complete, now).of(step));
             actions.add(new Action(step.name(), "called", operator.methods().describe(step), List.of()));
         } catch (ChangedMeanwhile | NotLeadingException e) {
             throw e;
         } catch (Exception e) {
             problems.thrown(step.name(), e);
-        }
-    }
-
-    /** What is left of a method's result. */
-    private List<?> present(P resource, String method) {
-        Key key = Key.of(resource);
-        Step step = operator.plan().steps().stream()
-                .filter(each -> each.name().equals(method))
-                .findFirst()
-                .orElseThrow();
-        return switch (step.role()) {
-            case DESIRED -> operator.own().of(key, step);
-            case RELATED -> related(key, step, resource);
-            default ->
-                operator.external().last(key, method).stream()
-                        .flatMap(call -> Optional.ofNullable(call.value()).stream())
-                        .toList();
-        };
-    }
-
-    private List<?> related(Key key, Step step, P resource) {
-        try {
-            Object named = operator.methods().call(step, new Object[] {resource});
-            return named != null
-                            && operator.related()
-                                            .find(
-                                                    key,
-                                                    step,
-                                                    named,
-                                                    operator.methods().describe(step))
-                                    instanceof RelatedObjects.Found.Objects(var objects)
-                    ? objects
-                    : List.of();
-        } catch (Exception e) {
-            // A cleanup takes what can be had.
-            return List.of();
         }
     }
 

@@ -1,0 +1,118 @@
+package io.davit.operator.runtime.reconcile;
+
+import io.davit.operator.Now;
+import io.davit.operator.plan.Input;
+import io.davit.operator.plan.Role;
+import io.davit.operator.plan.Step;
+import io.davit.operator.runtime.api.Causes;
+import io.davit.operator.runtime.event.Credentials;
+import io.davit.operator.runtime.lead.NotLeadingException;
+import io.davit.operator.runtime.status.Problem;
+import io.davit.operator.runtime.status.Problem.Severity;
+import io.davit.operator.runtime.watch.Key;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The arguments of a {@code @Cleanup} method: what is left of the other methods' results. */
+final class CleanupArguments<P extends HasMetadata> {
+
+    private static final Logger LOG = LoggerFactory.getLogger(CleanupArguments.class);
+
+    private final OperatorParts<P> operator;
+    private final P resource;
+    private final Key key;
+    private final Now now;
+
+    CleanupArguments(OperatorParts<P> operator, P resource, Now now) {
+        this.operator = operator;
+        this.resource = resource;
+        this.key = Key.of(resource);
+        this.now = now;
+    }
+
+    Object[] of(Step cleanup) throws Arguments.NotYet {
+        return new Arguments(operator.api(), resource, now, Map.of(), this::present).of(cleanup);
+    }
+
+    private List<?> present(String method) {
+        Step step = step(method);
+        return switch (step.role()) {
+            case DESIRED -> operator.own().of(key, step);
+            case RELATED -> related(step);
+            default ->
+                operator.external().last(key, method).or(() -> repeat(step)).map(ExternalResults.Call::value).stream()
+                        .toList();
+        };
+    }
+
+    private List<?> related(Step step) {
+        try {
+            Object named = operator.methods().call(step, new Object[] {resource});
+            return named != null
+                            && operator.related()
+                                            .find(
+                                                    key,
+                                                    step,
+                                                    named,
+                                                    operator.methods().describe(step))
+                                    instanceof RelatedObjects.Found.Objects(var objects)
+                    ? objects
+                    : List.of();
+        } catch (Exception e) {
+            // A cleanup takes what can be had.
+            return List.of();
+        }
+    }
+
+    /** Results are kept in memory, so a restart loses them. Calling the method again is safe: it must be repeatable. */
+    private Optional<ExternalResults.Call> repeat(Step external) {
+        if (external.runsInBackground()) {
+            return Optional.empty();
+        }
+        Map<String, Result> results = new HashMap<>();
+        for (Input input : external.inputs()) {
+            if (input instanceof Input.Result given) {
+                results.put(given.step(), result(given.step()));
+            }
+        }
+        try {
+            Object[] arguments = new Arguments(operator.api(), resource, now, results, _ -> List.of()).of(external);
+            ExternalResults.Call call = new ExternalResults.Call(
+                    ExternalResults.given(arguments), operator.methods().call(external, arguments), now.instant());
+            operator.external().add(key, external.name(), call);
+            return Optional.of(call);
+        } catch (NotLeadingException e) {
+            throw e;
+        } catch (Exception e) {
+            // A method that never succeeded must not block the deletion.
+            LOG.warn(
+                    "The cleanup of {} runs without the result of {}: {}",
+                    key,
+                    operator.methods().describe(external),
+                    Credentials.redact(Causes.describe(e)));
+            return Optional.empty();
+        }
+    }
+
+    private Result result(String method) {
+        List<?> present = present(method);
+        if (step(method).role() != Role.EXTERNAL) {
+            return new Result.Objects(present);
+        }
+        return present.isEmpty()
+                ? new Result.None(new Problem(method, Severity.WAITING, "Missing", "waits for " + method))
+                : new Result.Value(present.getFirst());
+    }
+
+    private Step step(String method) {
+        return operator.plan().steps().stream()
+                .filter(each -> each.name().equals(method))
+                .findFirst()
+                .orElseThrow();
+    }
+}
