@@ -23,6 +23,9 @@ import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.model.annotation.Group;
 import io.fabric8.kubernetes.model.annotation.Version;
+import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
+import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -122,6 +125,19 @@ class UnreadableObjectsTest {
         }
     }
 
+    @Group("example.com")
+    @Version("v1")
+    public static class Memo extends CustomResource<Spec, Void> implements Namespaced {}
+
+    static class MemoReconciler implements Reconciler<Memo> {
+
+        @Override
+        public UpdateControl<Memo> reconcile(Memo memo, Context<Memo> context) {
+            SEEN.put(memo.getMetadata().getName(), "reconciled");
+            return UpdateControl.noUpdate();
+        }
+    }
+
     private static final String GOOD = "{\"word\": {\"text\": \"a\"}}";
     private static final String BAD = "{\"word\": {\"text\": \"a b\"}}";
     private static final List<String> CLEANED = new CopyOnWriteArrayList<>();
@@ -135,11 +151,12 @@ class UnreadableObjectsTest {
     @BeforeAll
     static void start() throws IOException {
         server = new TestServer();
-        server.install(Note.class, Source.class, Copy.class);
+        server.install(Note.class, Source.class, Copy.class, Memo.class);
         api = new ApiClient(server.client(), JSON, Duration.ofSeconds(30));
         apply(Note.class, "early", BAD);
         apply(Source.class, "early", BAD);
-        application = server.run(List.of(Notes.class, Sources.class));
+        apply(Memo.class, "listed-memo", BAD);
+        application = server.run(List.of(Notes.class, Sources.class, MemoReconciler.class));
     }
 
     @AfterAll
@@ -155,6 +172,26 @@ class UnreadableObjectsTest {
         awaitCondition("neighbor", "Ready", "");
         awaitCondition("early", "Stalled", "Note default/early cannot be read: spec.word is not valid: it has a space");
         assertThat(read(Note.class, "early").at("/metadata/finalizers")).isEmpty();
+    }
+
+    @Test
+    void aReconcilerOfTheSdkGetsOnlyReadableResources() throws Exception {
+        apply(Memo.class, "watched-memo", BAD);
+        apply(Memo.class, "good-memo", GOOD);
+
+        TestServer.await("the neighbor", () -> SEEN.containsKey("good-memo"));
+        for (String name : List.of("listed-memo", "watched-memo")) {
+            String message = "Memo default/" + name + " cannot be read: spec.word is not valid: it has a space";
+            TestServer.await(
+                    "an Event",
+                    () -> server.client().v1().events().list().getItems().stream()
+                            .anyMatch(event -> event.getMessage().equals(message)));
+            assertThat(SEEN).doesNotContainKey(name);
+
+            apply(Memo.class, name, GOOD);
+
+            TestServer.await("the recovery", () -> SEEN.containsKey(name));
+        }
     }
 
     @Test

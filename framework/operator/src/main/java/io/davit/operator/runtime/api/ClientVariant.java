@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.client.http.HttpClient;
 import io.fabric8.kubernetes.client.http.Interceptor;
 import io.fabric8.kubernetes.client.impl.BaseClient;
 import io.fabric8.kubernetes.client.impl.KubernetesClientImpl;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.util.concurrent.Executor;
 
 /** Clients that differ from another one in one respect. They share its connections and threads, and end with it: never close them. */
@@ -18,12 +19,20 @@ public final class ClientVariant {
      */
     public static KubernetesClient of(KubernetesClient client, String name, Interceptor difference) {
         BaseClient base = client.adapt(BaseClient.class);
-        Executor threads = base.getExecutor();
         HttpClient http = base.getHttpClient()
                 .newBuilder()
                 .addOrReplaceInterceptor(name, difference)
                 .build();
-        return new KubernetesClientImpl(
-                http, base.getConfiguration(), () -> threads, base.getKubernetesSerialization());
+        return of(base, http, base.getKubernetesSerialization());
+    }
+
+    public static KubernetesClient of(KubernetesClient client, KubernetesSerialization serialization) {
+        BaseClient base = client.adapt(BaseClient.class);
+        return of(base, base.getHttpClient(), serialization);
+    }
+
+    private static KubernetesClient of(BaseClient base, HttpClient http, KubernetesSerialization serialization) {
+        Executor threads = base.getExecutor();
+        return new KubernetesClientImpl(http, base.getConfiguration(), () -> threads, serialization);
     }
 }

@@ -73,9 +73,9 @@ public final class OperatorCluster implements AutoCloseable {
         KubernetesClient leading = ClientVariant.of(client, "leader", new LeaderWrites(leadership));
         ApiClient api = new ApiClient(leading, json, settings.requestTimeout());
         this.watches = new Watches(api);
-        this.plain = new PlainReconcilers(leading, settings, beans.reconcilers());
         Settings.Retry retry = settings.retry();
         EventRecorder events = new EventRecorder(api, clock);
+        this.plain = new PlainReconcilers(leading, json, events, settings, beans.reconcilers());
         Shared shared = new Shared(
                 api,
                 asLeader,

@@ -1,19 +1,30 @@
 package io.davit.operator.runtime.cluster;
 
+import io.davit.operator.runtime.api.ClientVariant;
+import io.davit.operator.runtime.api.KubernetesJson;
+import io.davit.operator.runtime.api.Placeholders;
+import io.davit.operator.runtime.api.Unreadable;
+import io.davit.operator.runtime.event.EventRecorder;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.Operator;
+import io.javaoperatorsdk.operator.api.config.Cloner;
 import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.javaoperatorsdk.operator.processing.retry.GenericRetry;
 import io.javaoperatorsdk.operator.processing.retry.GradualRetry;
 import java.util.Collection;
+import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.springframework.core.ResolvableType;
 
 /**
  * Beans that implement java-operator-sdk's {@code Reconciler}: they run beside the annotated ones, as that library runs them, with the same
@@ -24,12 +35,23 @@ final class PlainReconcilers implements AutoCloseable {
     private final Gate gate;
     private final @Nullable Operator sdk;
 
-    PlainReconcilers(KubernetesClient client, Settings settings, Collection<Reconciler<?>> reconcilers) {
+    PlainReconcilers(
+            KubernetesClient client,
+            KubernetesJson json,
+            EventRecorder events,
+            Settings settings,
+            Collection<Reconciler<?>> reconcilers) {
         this.gate = new Gate(settings.workers());
+        Set<Class<?>> primaries = reconcilers.stream()
+                .map(reconciler -> ResolvableType.forClass(Reconciler.class, reconciler.getClass())
+                        .resolveGeneric())
+                .filter(Objects::nonNull)
+                .collect(Collectors.toSet());
         this.sdk = reconcilers.isEmpty()
                 ? null
                 : new Operator(overrider -> overrider
-                        .withKubernetesClient(client)
+                        .withKubernetesClient(ClientVariant.of(client, Placeholders.serialization(json, primaries)))
+                        .withResourceCloner(new ReadableOnly(json, events))
                         .withCloseClientOnStop(false)
                         .checkingCRDAndValidateLocalModel(false)
                         .withCacheSyncTimeout(settings.startTimeout())
@@ -92,6 +114,22 @@ final class PlainReconcilers implements AutoCloseable {
             sdk.stop();
         }
         gate.shutdown();
+    }
+
+    /** The SDK clones a resource before anything else, so failing here keeps a placeholder from the reconciler and its workflow. */
+    private record ReadableOnly(KubernetesJson json, EventRecorder events) implements Cloner {
+
+        @Override
+        public <R extends HasMetadata> R clone(R resource) {
+            Unreadable.of(resource)
+                    .ifPresent(mark -> events.record(
+                            resource,
+                            resource.getSingular() + "-reconciler",
+                            EventRecorder.Type.Warning,
+                            Unreadable.REASON,
+                            mark.message()));
+            return json.serialization().clone(Unreadable.requireReadable(resource));
+        }
     }
 
     /** Threads that begin nothing while another replica is the leader. */

@@ -1,0 +1,69 @@
+package io.davit.operator.runtime.api;
+
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.databind.BeanDescription;
+import com.fasterxml.jackson.databind.DeserializationConfig;
+import com.fasterxml.jackson.databind.DeserializationContext;
+import com.fasterxml.jackson.databind.JsonDeserializer;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.deser.BeanDeserializerModifier;
+import com.fasterxml.jackson.databind.deser.std.DelegatingDeserializer;
+import com.fasterxml.jackson.databind.module.SimpleModule;
+import com.fasterxml.jackson.databind.util.TokenBuffer;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import java.io.IOException;
+import java.util.Set;
+
+/** Makes fabric8's own informers decode each object separately: one that its class cannot hold becomes an {@link Unreadable} placeholder. */
+public final class Placeholders {
+
+    private Placeholders() {}
+
+    /** A serialization that differs from {@code json} only for these types. */
+    public static KubernetesSerialization serialization(KubernetesJson json, Set<Class<?>> types) {
+        BeanDeserializerModifier modifier = new BeanDeserializerModifier() {
+            @Override
+            public JsonDeserializer<?> modifyDeserializer(
+                    DeserializationConfig config, BeanDescription description, JsonDeserializer<?> deserializer) {
+                Class<?> type = description.getBeanClass();
+                return types.contains(type)
+                        ? new OrPlaceholder(deserializer, json.mapper(), type.asSubclass(HasMetadata.class))
+                        : deserializer;
+            }
+        };
+        ObjectMapper mapper = json.mapper().copy();
+        mapper.registerModule(new SimpleModule("placeholders").setDeserializerModifier(modifier));
+        return new KubernetesSerialization(mapper, true);
+    }
+
+    private static final class OrPlaceholder extends DelegatingDeserializer {
+
+        private static final long serialVersionUID = 1;
+
+        private final ObjectMapper strict;
+        private final Class<? extends HasMetadata> type;
+
+        OrPlaceholder(JsonDeserializer<?> delegate, ObjectMapper strict, Class<? extends HasMetadata> type) {
+            super(delegate);
+            this.strict = strict;
+            this.type = type;
+        }
+
+        @Override
+        protected JsonDeserializer<?> newDelegatingInstance(JsonDeserializer<?> delegate) {
+            return new OrPlaceholder(delegate, strict, type);
+        }
+
+        @Override
+        public Object deserialize(JsonParser parser, DeserializationContext context) throws IOException {
+            TokenBuffer object = context.bufferAsCopyOfValue(parser);
+            try (JsonParser buffered = object.asParserOnFirstToken()) {
+                return super.deserialize(buffered, context);
+            } catch (IOException | RuntimeException e) {
+                byte[] source = strict.writeValueAsBytes(object);
+                return new ObjectDecoder<>(strict, type).decode(source, 0, source.length);
+            }
+        }
+    }
+}
