@@ -15,7 +15,7 @@
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
     <!-- The images to make. -->
-    <davit.images>davit,davit-admission-webhooks,davit-backup,davit-etcd-snapshot,davit-hpa</davit.images>
+    <davit.images>davit,davit-admission-webhooks,davit-backup,davit-backup-data-mover,davit-etcd-snapshot,davit-hpa</davit.images>
     <!-- Where to push them, such as registry.example.com/davit; empty saves them as files. -->
     <davit.registry></davit.registry>
     <!-- false leaves out the AOT caches, the only part that differs between two builds. -->

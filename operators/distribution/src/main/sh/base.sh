@@ -39,8 +39,15 @@ make_base() {
   printf 'root:x:0:0:root:/root:/nonexistent\ndavit:x:1000:1000:Davit:/home/davit:/nonexistent\n' >"$base/etc/passwd"
   printf 'root:x:0:\ndavit:x:1000:\n' >"$base/etc/group"
   printf 'hosts: files dns\n' >"$base/etc/nsswitch.conf"
-  # For the davit command, which is a script; the operators' images have no shell.
+  # For the davit command, which is a script, and the data mover; the operators' images have no shell.
   unpack "$layers/shell" dash
   mkdir -p "$layers/shell/bin"
   [ -L "$layers/shell/bin/sh" ] || ln -s /usr/bin/dash "$layers/shell/bin/sh"
+}
+
+# GNU tar, and the commands that the operators run beside it in a data mover pod.
+make_data_mover() {
+  unpack "$layers/data-mover" tar coreutils findutils libacl1 libattr1 libgmp10 libpcre2-8-0 libselinux1
+  # The operator parses tar's messages, so they must not be translated.
+  rm -rf "$layers/data-mover"/usr/share/{info,locale}
 }

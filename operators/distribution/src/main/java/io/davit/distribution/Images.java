@@ -24,6 +24,7 @@ public final class Images {
 
     private static final String HOME = "/usr/lib/davit";
     private static final String DATA = "/var/lib/davit";
+    private static final String DATA_MOVER = "davit-backup-data-mover";
 
     private final Path target;
     private final Path layers;
@@ -45,21 +46,40 @@ public final class Images {
         Images images = new Images(Path.of(arguments[0]), arguments[1], Instant.parse(arguments[2]));
         images.write("davit-base", images.base());
         for (String name : arguments[3].split(",")) {
-            images.write(name, name.equals("davit") ? images.controlPlane() : images.operator(name));
+            images.write(
+                    name,
+                    switch (name) {
+                        case "davit" -> images.controlPlane();
+                        case DATA_MOVER -> images.dataMover();
+                        default -> images.operator(name);
+                    });
         }
     }
 
-    /** Java and nothing else: users' operators can start from it, so it has no labels that they would inherit. */
-    private JibContainerBuilder base() throws IOException {
+    private JibContainerBuilder libraries() throws IOException {
         String architecture = System.getProperty("os.arch").replace("aarch64", "arm64");
         return Jib.fromScratch()
                 .setPlatforms(Set.of(new Platform(architecture, "linux")))
                 .setCreationTime(time)
                 .addFileEntriesLayer(Layer.of(layers.resolve("base"), time))
+                .setUser(Layer.USER);
+    }
+
+    /** Java and nothing else: users' operators can start from it, so it has no labels that they would inherit. */
+    private JibContainerBuilder base() throws IOException {
+        return libraries()
                 .addFileEntriesLayer(Layer.of(layers.resolve("runtime"), time))
                 .addEnvironmentVariable("PATH", HOME + "/runtime/bin:/usr/bin:/bin")
-                .addEnvironmentVariable("LANG", "C.UTF-8")
-                .setUser(Layer.USER);
+                .addEnvironmentVariable("LANG", "C.UTF-8");
+    }
+
+    /** A shell and GNU tar, without Java. */
+    private JibContainerBuilder dataMover() throws IOException {
+        return labeled(DATA_MOVER, libraries())
+                .addFileEntriesLayer(Layer.of(layers.resolve("shell"), time))
+                .addFileEntriesLayer(Layer.of(layers.resolve("data-mover"), time))
+                .addEnvironmentVariable("PATH", "/usr/bin:/bin")
+                .setProgramArguments("sh");
     }
 
     private JibContainerBuilder controlPlane() throws IOException {
@@ -85,6 +105,10 @@ public final class Images {
         for (String layer : List.of("libraries", "application", "cache")) {
             image.addFileEntriesLayer(Layer.of(layers.resolve(name).resolve(layer), time));
         }
+        return labeled(name, image);
+    }
+
+    private JibContainerBuilder labeled(String name, JibContainerBuilder image) {
         return image.addLabel("org.opencontainers.image.title", name)
                 .addLabel("org.opencontainers.image.version", version)
                 .addLabel("org.opencontainers.image.licenses", "Apache-2.0");

@@ -52,12 +52,15 @@ final class Node {
         return directory;
     }
 
-    /** Imports one of the built images. */
+    /** Imports one of the built images; with the backup operator's, also that of its data mover. */
     void importImage(String name) throws IOException, InterruptedException {
         String image = name + ":" + Checkout.VERSION;
         importArchive(Checkout.artifact(name, "tar"));
         run("ctr -a %s -n k8s.io images tag docker.io/library/%s %s/%s"
                 .formatted(quote(directory.resolve("containerd/containerd.sock")), image, REGISTRY, image));
+        if (name.equals("davit-backup")) {
+            importImage("davit-backup-data-mover");
+        }
     }
 
     void importArchive(String quotedFile) throws IOException, InterruptedException {
