@@ -70,6 +70,10 @@ spec:
           value: /etc/davit/webhook
         {{- end }}
         {{- end }}
+        {{- /* Variables that the chart's additions compute from their own values. */}}
+        {{- if .Files.Get "files/env.tpl" }}
+        {{- tpl (.Files.Get "files/env.tpl") . | trim | nindent 8 }}
+        {{- end }}
         {{- with .Values.configuration }}
         - name: SPRING_APPLICATION_JSON
           value: {{ toJson . | quote }}
