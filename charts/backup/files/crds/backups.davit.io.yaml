@@ -279,7 +279,7 @@ spec:
                           type: string
                         image:
                           default: 'docker.io/library/busybox:1.37'
-                          description: The image of the pod that reads and writes the files. It has the commands tar and sleep.
+                          description: 'The image of the pod that reads and writes the files. It needs sh, sleep and tar. The default value selects the operator''s data mover image, if one is configured.'
                           type: string
                         namespace:
                           description: 'By default the Backup''s own namespace.'

@@ -12,3 +12,19 @@ backupLocation:
 #     sources: [{cluster: true}]
 #     retention: 7
 schedules: {}
+
+# The pods that read and write the files of volumes. They run in the PVC's namespace, and use the image pull secrets of the same names there.
+dataMover:
+  image:
+    # Follows global.imageRegistry. By default image.repository with the suffix -data-mover.
+    repository: ""
+    # By default the operator's tag.
+    tag: ""
+    digest: ""
+  resources:
+    requests:
+      cpu: 10m
+      memory: 32Mi
+    limits:
+      cpu: 500m
+      memory: 256Mi

@@ -141,8 +141,8 @@ public class Backup extends CustomResource<Backup.Spec, Backup.Status> implement
             String claimName,
 
             @Default("docker.io/library/busybox:1.37")
-            @JsonPropertyDescription(
-                    "The image of the pod that reads and writes the files. It has the commands tar and sleep.")
+            @JsonPropertyDescription("The image of the pod that reads and writes the files. It needs sh, sleep and tar."
+                    + " The default value selects the operator's data mover image, if one is configured.")
             String image) {}
 
     /** Runs in a pod that is there, or in one of its own. */

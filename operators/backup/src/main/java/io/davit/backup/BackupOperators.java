@@ -1,6 +1,7 @@
 package io.davit.backup;
 
 import io.davit.backup.git.GitLocations;
+import io.davit.copies.command.DataMover;
 import io.davit.copies.location.Home;
 import io.davit.copies.location.Locations;
 import io.davit.operator.plan.OperatorPlan;
@@ -41,8 +42,28 @@ public record BackupOperators(BackupPlans backups, BackupRuns runs, Restores res
             int most,
             OperatorClock clock,
             MeterRegistry registry) {
+        return of(client, json, home, DataMover.DEFAULT, most, clock, registry);
+    }
+
+    /** The same with other settings for the pods that transfer files. */
+    public static BackupOperators of(
+            KubernetesClient client,
+            KubernetesJson json,
+            Home home,
+            DataMover mover,
+            int most,
+            OperatorClock clock,
+            MeterRegistry registry) {
         ApiClient api = new ApiClient(client, json, PATIENCE);
-        return of(client, api, new ClusterCopier(client, api, clock), home, DirectoryPlace::new, most, clock, registry);
+        return of(
+                client,
+                api,
+                new ClusterCopier(client, api, clock, mover),
+                home,
+                DirectoryPlace::new,
+                most,
+                clock,
+                registry);
     }
 
     static BackupOperators of(

@@ -5,6 +5,7 @@ import io.davit.backup.capture.Captured;
 import io.davit.backup.restore.Restoration;
 import io.davit.backup.verification.Verifier;
 import io.davit.copies.Trouble;
+import io.davit.copies.command.DataMover;
 import io.davit.copies.command.Pods;
 import io.davit.crds.backup.Backup;
 import io.davit.crds.backup.Restore;
@@ -31,13 +32,17 @@ import org.slf4j.LoggerFactory;
         resources = {"volumesnapshots", "volumesnapshotcontents"},
         verbs = {"create", "patch", "delete"},
         allNamespaces = true)
-record ClusterCopier(KubernetesClient client, ApiClient api, Clock clock) implements Copier {
+record ClusterCopier(KubernetesClient client, ApiClient api, Clock clock, DataMover mover) implements Copier {
 
     private static final Logger LOG = LoggerFactory.getLogger(ClusterCopier.class);
 
+    ClusterCopier(KubernetesClient client, ApiClient api, Clock clock) {
+        this(client, api, clock, DataMover.DEFAULT);
+    }
+
     @Override
     public Captured capture(Backup backup, RunWriter run, Consumer<String> progress) {
-        return new Capture(client, api).copy(backup, run, progress);
+        return new Capture(client, api, mover).copy(backup, run, progress);
     }
 
     @Override
@@ -47,7 +52,7 @@ record ClusterCopier(KubernetesClient client, ApiClient api, Clock clock) implem
 
     @Override
     public Restore.Status restore(Restore restore, RunReader run, Consumer<Restore.Status> progress) {
-        return new Restoration(client, api).restore(restore, run, progress);
+        return new Restoration(client, api, mover).restore(restore, run, progress);
     }
 
     @Override

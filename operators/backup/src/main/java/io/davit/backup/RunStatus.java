@@ -1,5 +1,6 @@
 package io.davit.backup;
 
+import io.davit.backup.capture.Capture;
 import io.davit.crds.backup.BackupRun;
 import io.davit.crds.backup.BackupRun.Status;
 import io.davit.crds.backup.Failure;
@@ -10,6 +11,7 @@ import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -36,7 +38,9 @@ final class RunStatus {
     /** After the end. */
     static Status of(Run copy) {
         return of(
-                summary(copy), copy, copy.verification().map(Verification::time).orElse(copy.completed()));
+                summary(copy) + fileWarnings(copy),
+                copy,
+                copy.verification().map(Verification::time).orElse(copy.completed()));
     }
 
     private static Status of(String progress, Run copy, @Nullable Instant ended) {
@@ -77,6 +81,11 @@ final class RunStatus {
                                 + (test.unrestorable() == 0 ? "" : ", %d unrestorable".formatted(test.unrestorable()))
                         : "not as it was: " + test.message())
                 .orElse("written as files, which have no test");
+    }
+
+    private static String fileWarnings(Run copy) {
+        List<String> warnings = Capture.fileWarnings(copy);
+        return warnings.isEmpty() ? "" : "; " + String.join("; ", warnings.subList(0, Math.min(warnings.size(), 10)));
     }
 
     /** Whether nothing is left to do. */

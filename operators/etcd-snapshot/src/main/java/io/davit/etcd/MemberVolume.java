@@ -11,7 +11,7 @@ import io.davit.etcd.member.EtcdException.Reason;
 import io.davit.operator.Waiting;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
-import java.io.OutputStream;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -112,11 +112,9 @@ final class MemberVolume implements AutoCloseable {
 
     /** @param name of letters, digits, dots, hyphens and slashes: etcd has no others */
     private void copy(Path file, String name) throws IOException {
-        try (RunningCommand running = start("cat > " + name, true)) {
-            try (OutputStream input = running.input()) {
-                Files.copy(file, input);
-            }
-            running.await();
+        try (InputStream data = Files.newInputStream(file);
+                RunningCommand running = start("cat > " + name, true)) {
+            running.feed(data);
         }
     }
 

@@ -4,6 +4,7 @@ import io.davit.backup.BackupLocations;
 import io.davit.backup.BackupOperators;
 import io.davit.backup.BackupPlans;
 import io.davit.backup.BackupRuns;
+import io.davit.backup.LeftoverPods;
 import io.davit.backup.Restores;
 import io.davit.copies.location.Home;
 import io.davit.operator.runtime.api.KubernetesJson;
@@ -19,7 +20,7 @@ import org.springframework.context.annotation.Bean;
 
 /** Backs up a cluster, and restores what was lost. */
 @SpringBootApplication(proxyBeanMethods = false)
-@EnableConfigurationProperties(BackupProperties.class)
+@EnableConfigurationProperties({BackupProperties.class, DataMoverProperties.class})
 public class BackupApplication {
 
     public static void main(String... arguments) {
@@ -36,15 +37,22 @@ public class BackupApplication {
             KubernetesClient client,
             KubernetesJson json,
             BackupProperties properties,
+            DataMoverProperties mover,
             OperatorClock clock,
             ObjectProvider<MeterRegistry> meters) {
         return BackupOperators.of(
                 client,
                 json,
                 new Home(properties.directory(), properties.keyFile()),
+                mover.toDataMover(),
                 properties.maxConcurrentRuns(),
                 clock,
                 meters.getIfAvailable(SimpleMeterRegistry::new));
+    }
+
+    @Bean(initMethod = "start")
+    LeftoverPods leftoverPods(KubernetesClient client, KubernetesJson json) {
+        return new LeftoverPods(client, json);
     }
 
     @Bean

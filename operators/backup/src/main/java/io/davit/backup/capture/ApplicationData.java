@@ -3,12 +3,17 @@ package io.davit.backup.capture;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.backup.content.DataPath;
 import io.davit.backup.content.ObjectJson;
+import io.davit.backup.content.VolumeArchive;
 import io.davit.copies.BackupException;
+import io.davit.copies.command.DataMover;
 import io.davit.copies.command.OwnPod;
 import io.davit.copies.command.OwnPods;
 import io.davit.copies.command.PodContainer;
+import io.davit.copies.command.PodUser;
 import io.davit.copies.command.Pods;
 import io.davit.copies.command.RunningCommand;
+import io.davit.copies.command.Tar;
+import io.davit.copies.command.VolumeFiles;
 import io.davit.crds.backup.Backup.Command;
 import io.davit.crds.backup.Backup.Volume;
 import io.davit.operator.runtime.api.ApiClient;
@@ -17,13 +22,14 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.PushbackInputStream;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Copies the files of volumes, and what commands write. */
 final class ApplicationData {
@@ -36,13 +42,13 @@ final class ApplicationData {
 
     private final KubernetesClient client;
     private final ApiClient api;
-
+    private final DataMover mover;
     private final Snapshots storage;
 
-    ApplicationData(KubernetesClient client, ApiClient api) {
+    ApplicationData(KubernetesClient client, ApiClient api, DataMover mover) {
         this.client = client;
         this.api = api;
-
+        this.mover = mover;
         this.storage = new Snapshots(client, api);
     }
 
@@ -50,7 +56,7 @@ final class ApplicationData {
     void copy(Command command, String home, RunWriter run) {
         String namespace = Objects.requireNonNullElse(command.namespace(), home);
         DataPath path = new DataPath(DataPath.COMMANDS, namespace, command.name());
-        Pods pods = new Pods(client, run.id().toString());
+        Pods pods = pods(home, run);
         String image = command.image();
         if (image == null) {
             Pod pod = pods.ready(namespace, Objects.requireNonNull(command.podSelector()), Duration.ZERO);
@@ -58,15 +64,27 @@ final class ApplicationData {
         } else {
             List<io.fabric8.kubernetes.api.model.EnvVar> environment =
                     Objects.requireNonNullElse(command.env(), List.of());
-            try (OwnPod pod = pods.start(OwnPods.withImage(namespace, image, environment), PATIENCE)) {
+            try (OwnPod pod = pods.start(OwnPods.withImage(namespace, image, environment), PodUser.NOBODY, PATIENCE)) {
                 stream(pod.place(), command.dump(), path, run);
             }
         }
         run.add(path.description(), ObjectJson.write(api.valueTree(command)));
     }
 
-    /** @param snapshots gets the one that was made, as soon as it is there; none if the run has the files */
-    void copy(Volume volume, String home, RunWriter run, Consumer<String> snapshots) {
+    private Pods pods(String home, RunWriter run) {
+        return new Pods(
+                client,
+                run.id().toString(),
+                new Pods.Requester("BackupRun", home, run.id().name()),
+                mover);
+    }
+
+    /**
+     * Returns warnings about files that the run does not have as they were.
+     *
+     * @param snapshots gets the one that was made, as soon as it is there; none if the run has the files
+     */
+    List<String> copy(Volume volume, String home, RunWriter run, Consumer<String> snapshots) {
         String namespace = Objects.requireNonNullElse(volume.namespace(), home);
         PersistentVolumeClaim claim = client.persistentVolumeClaims()
                 .inNamespace(namespace)
@@ -79,70 +97,108 @@ final class ApplicationData {
         }
         DataPath path = new DataPath(DataPath.VOLUMES, namespace, volume.claimName());
         ObjectNode how = (ObjectNode) api.valueTree(volume);
+        List<String> warnings = List.of();
         Optional<String> snapshotClass = storage.classOf(claim);
         if (snapshotClass.isPresent()) {
             ObjectNode taken = storage.take(claim, snapshotClass.get(), home, run.id());
             snapshots.accept(taken.path("content").asText());
             how.set("snapshot", taken);
         } else {
-            copyFiles(claim, volume, path, run);
+            try {
+                VolumeArchive archive =
+                        copyFiles(claim, mover.imageFor(volume.image(), volume.image()), path, pods(home, run), run);
+                how.set(VolumeArchive.FIELD, api.valueTree(archive));
+                warnings = archive.warnings();
+            } catch (IOException e) {
+                throw new BackupException("CommandFailed", path + ": " + e.getMessage(), e);
+            }
         }
         run.add(path.description(), ObjectJson.write(how));
+        return warnings.stream().map(warning -> path + ": " + warning).toList();
     }
 
-    private void copyFiles(PersistentVolumeClaim claim, Volume volume, DataPath path, RunWriter run) {
+    private VolumeArchive copyFiles(PersistentVolumeClaim claim, String image, DataPath path, Pods pods, RunWriter run)
+            throws IOException {
         if ("Block".equals(claim.getSpec().getVolumeMode())) {
             throw new BackupException(
                     "BlockVolume",
                     "%s/%s is a block device without files: back up its data with a command"
                             .formatted(path.namespace(), path.name()));
         }
-        Pods pods = new Pods(client, run.id().toString());
-        Pod user = pods.using(path.namespace(), path.name()).orElse(null);
-        // Many volumes can be on one node only.
-        String node = user == null ? null : user.getSpec().getNodeName();
-        Pod wanted = OwnPods.withVolume(path.namespace(), volume.image(), path.name(), true, node);
-        try (OwnPod pod = pods.start(wanted, PATIENCE)) {
-            if (node != null) {
-                refuseDatabase(pod.place(), path);
+        Optional<Pod> workload = pods.using(path.namespace(), path.name());
+        if (workload.isPresent() && claim.getSpec().getAccessModes().contains("ReadWriteOncePod")) {
+            throw inUse(path, workload.get());
+        }
+        Pod wanted = OwnPods.withVolume(path.namespace(), image, path.name(), true, workload.orElse(null));
+        PodUser user = workload.flatMap(pod -> PodUser.of(pod, path.name())).orElse(null);
+        boolean live = workload.filter(pod -> !Pods.isOwn(pod)).isPresent();
+        try (VolumeFiles files = new VolumeFiles(
+                client, pods.start(wanted, Objects.requireNonNullElse(user, PodUser.NOBODY), PATIENCE))) {
+            if (user != null) {
+                return archive(files, image, user, live, path, run);
             }
-            stream(pod.place(), List.of("tar", "-C", OwnPods.FILES, "-cf", "-", "."), path, run);
+            user = files.owner().orElse(null);
+            if (files.isRoot() || user == null) {
+                return archive(files, image, files.isRoot() ? user : PodUser.NOBODY, live, path, run);
+            }
+        }
+        // Without root, only their owner is sure to be able to read the files.
+        try (VolumeFiles files = new VolumeFiles(client, pods.start(wanted, user, PATIENCE))) {
+            return archive(files, image, user, live, path, run);
         }
     }
 
+    private static BackupException inUse(DataPath path, Pod pod) {
+        String message =
+                "PVC %s/%s has the access mode ReadWriteOncePod and is mounted by pod %s, so no other pod can read its files"
+                        .formatted(
+                                path.namespace(), path.name(), pod.getMetadata().getName());
+        // The pod of another backup is gone soon, so that is retried.
+        return Pods.isOwn(pod)
+                ? new BackupException("PodNotStarted", message)
+                : new BackupException(
+                        "VolumeInUse",
+                        message
+                                + ": create a VolumeSnapshotClass for its driver, back it up with a command in that pod, or stop the pod");
+    }
+
+    private static VolumeArchive archive(
+            VolumeFiles files, String image, @Nullable PodUser user, boolean live, DataPath path, RunWriter run)
+            throws IOException {
+        if (live) {
+            refuseDatabase(files, path);
+        }
+        Tar tar = files.tar();
+        return new VolumeArchive(tar, image, user, files.archive(tar, archive -> add(archive, path, run)));
+    }
+
     /** Files of a database that changes them meanwhile do not fit together: nobody should rely on such a copy. */
-    private void refuseDatabase(PodContainer place, DataPath path) {
-        List<String> look =
-                List.of("sh", "-c", "cd " + OwnPods.FILES + " && ls -d " + DATABASES + " 2>/dev/null; true");
-        try (RunningCommand running = RunningCommand.start(client, place, look, false)) {
-            String found = new String(running.output().readAllBytes(), StandardCharsets.UTF_8).strip();
-            if (!found.isEmpty()) {
-                throw new BackupException(
-                        "DatabaseInUse",
-                        "%s/%s has the files of a database that is running (%s): back it up with a command that dumps it"
-                                .formatted(
-                                        path.namespace(),
-                                        path.name(),
-                                        found.lines().findFirst().orElse("")));
-            }
-        } catch (IOException e) {
-            throw new BackupException("CommandFailed", path + ": " + e.getMessage(), e);
+    private static void refuseDatabase(VolumeFiles files, DataPath path) throws IOException {
+        Optional<String> found = files.find(DATABASES);
+        if (found.isPresent()) {
+            throw new BackupException(
+                    "DatabaseInUse",
+                    "%s/%s has the files of a database that is running (%s): back it up with a command that dumps it"
+                            .formatted(path.namespace(), path.name(), found.get()));
         }
     }
 
     private void stream(PodContainer place, List<String> command, DataPath path, RunWriter run) {
         try (RunningCommand running = RunningCommand.start(client, place, command, false)) {
-            PushbackInputStream output = new PushbackInputStream(running.output());
-            int first = output.read();
-            if (first < 0) {
-                throw new BackupException(
-                        "Empty",
-                        path + ": the command has written nothing, and an empty copy would count as a good one");
-            }
-            output.unread(first);
-            run.add(path.data(), output);
+            add(running.output(), path, run);
         } catch (IOException e) {
             throw new BackupException("CommandFailed", path + ": " + e.getMessage(), e);
         }
+    }
+
+    private static void add(InputStream data, DataPath path, RunWriter run) throws IOException {
+        PushbackInputStream output = new PushbackInputStream(data);
+        int first = output.read();
+        if (first < 0) {
+            throw new BackupException(
+                    "Empty", path + ": the command has written nothing, and an empty copy would count as a good one");
+        }
+        output.unread(first);
+        run.add(path.data(), output);
     }
 }

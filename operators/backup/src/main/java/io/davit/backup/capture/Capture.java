@@ -1,6 +1,7 @@
 package io.davit.backup.capture;
 
 import io.davit.copies.BackupException;
+import io.davit.copies.command.DataMover;
 import io.davit.crds.backup.Backup;
 import io.davit.crds.backup.Backup.Command;
 import io.davit.crds.backup.Backup.Source;
@@ -21,6 +22,7 @@ import tools.jackson.databind.JsonNode;
 public final class Capture {
 
     private static final String SNAPSHOTS = "snapshots";
+    private static final String FILE_WARNINGS = "fileWarnings";
 
     private final ApiClient api;
     private final ObjectsAtOnce objects;
@@ -28,9 +30,13 @@ public final class Capture {
 
     /** @param api of the same cluster as the client */
     public Capture(KubernetesClient client, ApiClient api) {
+        this(client, api, DataMover.DEFAULT);
+    }
+
+    public Capture(KubernetesClient client, ApiClient api, DataMover mover) {
         this.api = api;
         this.objects = new ObjectsAtOnce(api);
-        this.data = new ApplicationData(client, api);
+        this.data = new ApplicationData(client, api, mover);
     }
 
     /**
@@ -63,10 +69,13 @@ public final class Capture {
         if (source.volume() != null) {
             progress.accept("copies the volume " + source.volume().claimName());
             data.copy(
-                    source.volume(),
-                    home,
-                    run,
-                    snapshot -> captured.facts().withArray("/" + SNAPSHOTS).add(snapshot));
+                            source.volume(),
+                            home,
+                            run,
+                            snapshot ->
+                                    captured.facts().withArray("/" + SNAPSHOTS).add(snapshot))
+                    .forEach(warning ->
+                            captured.facts().withArray("/" + FILE_WARNINGS).add(warning));
         }
         if (source.command() != null) {
             progress.accept("runs the command " + source.command().name());
@@ -91,6 +100,15 @@ public final class Capture {
     /** Deletes what a run has outside of its repository: snapshots of volumes. To be called when the run is deleted. */
     public static void release(ApiClient api, Run run) {
         release(api, run.facts(), home(run.id()));
+    }
+
+    /** Returns warnings about files of volumes that the run does not have as they were. */
+    public static List<String> fileWarnings(Run run) {
+        return run.facts()
+                .path(FILE_WARNINGS)
+                .valueStream()
+                .map(JsonNode::asString)
+                .toList();
     }
 
     /** The namespace of the Backup that a run is of. */

@@ -2,6 +2,7 @@ package io.davit.backup.capture;
 
 import io.davit.backup.content.ObjectPath;
 import io.davit.backup.content.VolumeSnapshots;
+import io.davit.copies.command.Pods;
 import java.util.Map;
 import java.util.Set;
 
@@ -28,6 +29,8 @@ final class LeftOut {
             "restores.davit.io");
 
     private static final Map<String, String> LABELS = Map.of(
+            "pods",
+            "!" + Pods.OWN,
             "endpoints",
             "endpoints.kubernetes.io/managed-by!=endpoint-controller",
             "endpointslices.discovery.k8s.io",

@@ -5,23 +5,29 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.backup.content.DataPath;
 import io.davit.backup.content.ObjectJson;
 import io.davit.backup.content.ObjectPath;
+import io.davit.backup.content.VolumeArchive;
 import io.davit.backup.content.VolumeSnapshots;
+import io.davit.backup.restore.Planned.Action;
 import io.davit.backup.restore.Tally.Done;
 import io.davit.copies.BackupException;
 import io.davit.copies.Trouble;
+import io.davit.copies.command.DataMover;
 import io.davit.copies.command.OwnPod;
 import io.davit.copies.command.OwnPods;
 import io.davit.copies.command.PodContainer;
+import io.davit.copies.command.PodUser;
 import io.davit.copies.command.Pods;
 import io.davit.copies.command.RunningCommand;
+import io.davit.copies.command.Tar;
+import io.davit.copies.command.VolumeFiles;
 import io.davit.crds.backup.Backup.Command;
-import io.davit.crds.backup.Backup.Volume;
 import io.davit.crds.backup.Restore;
 import io.davit.crds.backup.Restore.ConflictPolicy;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.repository.Entry;
 import io.davit.repository.RunReader;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -30,19 +36,21 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Restores the files of volumes, and runs the commands that read what others have written.
  *
  * <p>What is in use is not overwritten unless the policy says so: files go into claims that the restore has made, and commands read in pods that
- * have started since.
+ * have started since. Files are never written while a pod mounts the volume, and no workload is restored onto a volume whose files are missing.
  */
 final class DataRestoration {
 
@@ -56,6 +64,9 @@ final class DataRestoration {
     private final Choice choice;
     private final Tally tally;
     private final boolean dryRun;
+
+    /** Volumes whose restore failed and left them empty or incomplete. */
+    private final List<DataPath> incomplete = new ArrayList<>();
 
     DataRestoration(
             KubernetesClient client,
@@ -76,24 +87,75 @@ final class DataRestoration {
         this.dryRun = dryRun;
     }
 
-    void volumes(List<DataPath> data) {
+    /**
+     * Returns why an object must not be written: a pod could then start on a volume that does not have its files.
+     *
+     * @param content reads the object from the run
+     */
+    Optional<String> obstacle(Planned object, Supplier<JsonNode> content, List<DataPath> data) {
+        String namespace = object.to().namespace();
+        if (namespace == null
+                || !Set.of(Action.CREATE, Action.UPDATE, Action.RECREATE).contains(object.action())) {
+            return Optional.empty();
+        }
+        if (object.from().resource().equals("persistentvolumeclaims")) {
+            DataPath path = new DataPath(
+                    DataPath.VOLUMES,
+                    String.valueOf(object.from().namespace()),
+                    object.from().name());
+            return object.action() == Action.CREATE && data.contains(path) && !isSnapshot(path)
+                    ? inUse(namespace, path.name(), dryRun ? Duration.ZERO : PATIENCE)
+                    : Optional.empty();
+        }
+        List<DataPath> nearby = incomplete.stream()
+                .filter(path -> choice.mapped(path.namespace()).equals(namespace))
+                .toList();
+        if (nearby.isEmpty()) {
+            return Optional.empty();
+        }
+        JsonNode workload = content.get();
+        return nearby.stream()
+                .filter(path -> ClaimReferences.mounts(workload, path.name()))
+                .findFirst()
+                .map(path -> "it would start without the files of PVC %s: fix the failure of %s, then restore again"
+                        .formatted(path.name(), path));
+    }
+
+    private Optional<String> inUse(String namespace, String claim, Duration patience) {
+        return pods.blocking(namespace, claim, patience)
+                .map(pod ->
+                        "pod %s/%s uses PVC %s, and must not run while its files are restored: stop it, such as with kubectl scale --replicas=0, then restore again"
+                                .formatted(namespace, pod.getMetadata().getName(), claim));
+    }
+
+    void volumes(List<DataPath> data, Restore restore) {
+        Set<String> done = restoredBefore(restore);
         for (DataPath path : data) {
             if (path.kind().equals(DataPath.VOLUMES)) {
-                tally.begin("restores " + path);
-                attempt(path, () -> volume(path));
+                if (done.contains(path.toString())) {
+                    tally.add(path.toString(), Done.Restored, "");
+                } else {
+                    tally.begin("restores " + path);
+                    incomplete.add(path);
+                    attempt(path, () -> volume(path));
+                }
             }
         }
     }
 
-    /** @param before which an earlier call has restored already */
-    void commands(List<DataPath> data, Restore restore) {
+    /** The data that an interrupted attempt has restored. Applications may have changed it since. */
+    private static Set<String> restoredBefore(Restore restore) {
         Restore.Status before = restore.getStatus();
-        Set<String> done = before == null || before.changes() == null
+        return before == null || before.changes() == null
                 ? Set.of()
                 : before.changes().stream()
                         .filter(change -> change.action().equals(Done.Restored.name()))
                         .map(Restore.Change::object)
                         .collect(Collectors.toSet());
+    }
+
+    void commands(List<DataPath> data, Restore restore) {
+        Set<String> done = restoredBefore(restore);
         String created = restore.getMetadata().getCreationTimestamp();
         Instant began = created == null ? Instant.now() : Instant.parse(created);
         for (DataPath path : data) {
@@ -130,6 +192,9 @@ final class DataRestoration {
                 .withName(path.name())
                 .get();
         if (claim == null) {
+            if (dryRun) {
+                incomplete.remove(path);
+            }
             tally.add(
                     path.toString(),
                     dryRun ? Done.Restored : Done.Failed,
@@ -137,7 +202,11 @@ final class DataRestoration {
             return;
         }
         boolean awaits = awaitsFiles(claim);
-        if (!awaits && choice.policyOfData(path.kind()) != ConflictPolicy.Recreate) {
+        if (!awaits) {
+            incomplete.remove(path);
+        }
+        boolean replace = choice.policyOfData(path.kind()) == ConflictPolicy.Recreate;
+        if (!awaits && !replace) {
             tally.add(
                     path.toString(),
                     Done.Skipped,
@@ -145,10 +214,22 @@ final class DataRestoration {
                             + " or set conflictPolicies: {volumes: Recreate}");
             return;
         }
-        if (!dryRun) {
-            writeFiles(path, claim, awaits);
+        List<String> warnings = List.of();
+        if (!isSnapshot(path)) {
+            requireUnused(claim, dryRun ? Duration.ZERO : PATIENCE);
+            warnings = dryRun ? warnings : writeFiles(path, claim, replace);
+        } else if (!dryRun) {
+            restoreSnapshot(path, claim, awaits);
         }
-        tally.add(path.toString(), Done.Restored, "");
+        incomplete.remove(path);
+        tally.add(path.toString(), Done.Restored, String.join("; ", warnings));
+    }
+
+    private void requireUnused(PersistentVolumeClaim claim, Duration patience) {
+        inUse(claim.getMetadata().getNamespace(), claim.getMetadata().getName(), patience)
+                .ifPresent(message -> {
+                    throw new BackupException("VolumeInUse", message);
+                });
     }
 
     /** Whether it was made for the files of this very run. After a failure of another one its pods may have written since. */
@@ -157,29 +238,72 @@ final class DataRestoration {
         return annotations != null && run.run().id().name().equals(annotations.get(OwnFields.AWAITS_FILES));
     }
 
-    private void writeFiles(DataPath path, PersistentVolumeClaim claim, boolean empty) throws IOException {
+    private void restoreSnapshot(DataPath path, PersistentVolumeClaim claim, boolean empty) throws IOException {
         String namespace = claim.getMetadata().getNamespace();
         JsonNode snapshot = how(path, JsonNode.class).path("snapshot");
-        if (!snapshot.isMissingNode()) {
-            if (!empty || claim.getSpec().getDataSource() == null) {
-                throw new IOException("a snapshot is restored into new claims only: delete the claim first");
-            }
-            if (!choice.namespaces().isEmpty()) {
-                requireOwn(snapshot, path);
-            }
-            makeSnapshot(snapshot, namespace, claim.getSpec().getDataSource().getName());
-            markRestored(namespace, path.name());
-            return;
+        if (!empty || claim.getSpec().getDataSource() == null) {
+            throw new IOException("a snapshot is restored into new claims only: delete the claim first");
         }
-        Volume how = how(path, Volume.class);
-        Pod wanted = OwnPods.withVolume(namespace, how.image(), path.name(), false, null);
-        try (OwnPod pod = pods.start(wanted, PATIENCE)) {
-            if (!empty) {
-                feed(pod.place(), List.of("sh", "-c", "cd " + OwnPods.FILES + " && rm -rf ./* ./.[!.]* ./..?*"), null);
+        if (!choice.namespaces().isEmpty()) {
+            requireOwn(snapshot, path);
+        }
+        makeSnapshot(snapshot, namespace, claim.getSpec().getDataSource().getName());
+        markRestored(namespace, path.name());
+    }
+
+    /** Returns warnings about files that are not as they were. */
+    private List<String> writeFiles(DataPath path, PersistentVolumeClaim claim, boolean replace) throws IOException {
+        String namespace = claim.getMetadata().getNamespace();
+        JsonNode how = how(path, JsonNode.class);
+        String requested = how.path("image").asText(DataMover.BUSYBOX);
+        VolumeArchive archive = how.has(VolumeArchive.FIELD)
+                ? api.value(how.path(VolumeArchive.FIELD), VolumeArchive.class)
+                : new VolumeArchive(Tar.OTHER, requested, null, List.of());
+        String image = pods.mover().imageFor(requested, archive.image());
+        Entry data = entry(path.data());
+        if (replace) {
+            // A damaged backup must be noticed while the files are still there.
+            try (InputStream check = run.open(data)) {
+                check.transferTo(OutputStream.nullOutputStream());
             }
-            feed(pod.place(), List.of("tar", "-C", OwnPods.FILES, "-xf", "-"), path);
+        }
+        List<String> warnings = new ArrayList<>();
+        archive.warnings().forEach(warning -> warnings.add("in the backup, " + warning));
+        Pod wanted = OwnPods.withVolume(namespace, image, path.name(), false, null);
+        try (VolumeFiles files = new VolumeFiles(client, pods.start(wanted, archive.user(), PATIENCE))) {
+            Tar tar = files.tar();
+            if (archive.tar() == Tar.GNU && tar != Tar.GNU) {
+                throw new IOException(
+                        "GNU tar wrote the archive, and image %s has another tar, which would corrupt sparse files: use Davit's data mover image"
+                                .formatted(image));
+            }
+            requireUnused(claim, PATIENCE);
+            if (replace) {
+                markAwaitingFiles(namespace, path.name());
+                if (!incomplete.contains(path)) {
+                    incomplete.add(path);
+                }
+                files.deleteAll();
+            }
+            try (InputStream content = run.open(data)) {
+                warnings.addAll(files.extract(tar, content));
+            }
+            // Nothing keeps a controller or a user from creating a pod in the meantime.
+            requireUnused(claim, PATIENCE);
         }
         markRestored(namespace, path.name());
+        return warnings;
+    }
+
+    private void markAwaitingFiles(String namespace, String claim) {
+        client.persistentVolumeClaims()
+                .inNamespace(namespace)
+                .withName(claim)
+                .edit(present -> new PersistentVolumeClaimBuilder(present)
+                        .editMetadata()
+                        .addToAnnotations(OwnFields.AWAITS_FILES, run.run().id().name())
+                        .endMetadata()
+                        .build());
     }
 
     private void markRestored(String namespace, String claim) {
@@ -291,7 +415,7 @@ final class DataRestoration {
         } else {
             Pod wanted = OwnPods.withImage(
                     namespace, Objects.requireNonNull(how.image()), Objects.requireNonNullElse(how.env(), List.of()));
-            try (OwnPod pod = pods.start(wanted, PATIENCE)) {
+            try (OwnPod pod = pods.start(wanted, PodUser.NOBODY, PATIENCE)) {
                 feed(pod.place(), command, path);
             }
             tally.add(path.toString(), Done.Restored, "");
@@ -318,16 +442,10 @@ final class DataRestoration {
         return entry;
     }
 
-    /** @param path whose data the command reads; null for none */
-    private void feed(PodContainer place, List<String> command, @Nullable DataPath path) throws IOException {
-        try (RunningCommand running = RunningCommand.start(client, place, command, path != null)) {
-            if (path != null) {
-                try (InputStream data = run.open(entry(path.data()));
-                        OutputStream input = running.input()) {
-                    data.transferTo(input);
-                }
-            }
-            running.await();
+    private void feed(PodContainer place, List<String> command, DataPath path) throws IOException {
+        try (InputStream data = run.open(entry(path.data()));
+                RunningCommand running = RunningCommand.start(client, place, command, true)) {
+            running.feed(data);
         }
     }
 }

@@ -5,6 +5,7 @@ import io.davit.backup.content.ObjectPath;
 import io.davit.backup.restore.Planned.Action;
 import io.davit.backup.restore.Tally.Done;
 import io.davit.copies.BackupException;
+import io.davit.copies.command.DataMover;
 import io.davit.copies.command.Pods;
 import io.davit.crds.backup.Restore;
 import io.davit.operator.runtime.api.ApiClient;
@@ -31,11 +32,17 @@ public final class Restoration {
 
     private final KubernetesClient client;
     private final ApiClient api;
+    private final DataMover mover;
 
     /** @param api of the same cluster as the client */
     public Restoration(KubernetesClient client, ApiClient api) {
+        this(client, api, DataMover.DEFAULT);
+    }
+
+    public Restoration(KubernetesClient client, ApiClient api, DataMover mover) {
         this.client = client;
         this.api = api;
+        this.mover = mover;
     }
 
     /**
@@ -71,13 +78,28 @@ public final class Restoration {
         String uid = Objects.requireNonNullElseGet(
                 restore.getMetadata().getUid(), () -> UUID.randomUUID().toString());
         DataRestoration applications =
-                new DataRestoration(client, api, new Pods(client, uid), run, data, choice, tally, dryRun);
+                new DataRestoration(client, api, pods(restore, uid), run, data, choice, tally, dryRun);
         Volumes volumes = Volumes.of(paths, applications::isSnapshot, planned, name, uid);
         ObjectWriter writer = new ObjectWriter(cluster, contents, choice, owners, volumes);
-        Steps steps = new Steps(planned, cluster, writer, tally, dryRun);
-        steps.all(() -> applications.volumes(paths));
+        Steps steps = new Steps(
+                planned,
+                cluster,
+                writer,
+                tally,
+                dryRun,
+                object -> applications.obstacle(object, () -> contents.read(object.entry()), paths));
+        steps.all(() -> applications.volumes(paths, restore));
         applications.commands(paths, restore);
         return tally.end(dryRun);
+    }
+
+    /** The command line's Restore is not a resource of the cluster, and has no UID. */
+    private Pods pods(Restore restore, String uid) {
+        var metadata = restore.getMetadata();
+        Pods.Requester requester = metadata.getUid() == null
+                ? null
+                : new Pods.Requester("Restore", metadata.getNamespace(), metadata.getName());
+        return new Pods(client, uid, requester, mover);
     }
 
     /** All that is no object. */

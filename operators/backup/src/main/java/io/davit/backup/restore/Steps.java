@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 
@@ -30,14 +31,23 @@ final class Steps {
 
     private final boolean dryRun;
 
+    /** Returns why an object must not be written. */
+    private final Function<Planned, Optional<String>> obstacles;
+
     /** Kinds, and groups as {@code *.example.com}, that the cluster has as soon as others are restored. */
     private final Set<String> coming = new HashSet<>();
 
     private final Set<String> newNamespaces = new HashSet<>();
     private final List<Result> results = new ArrayList<>();
 
-    Steps(List<Planned> planned, ClusterObjects cluster, ObjectWriter writer, Tally tally, boolean dryRun) {
-
+    Steps(
+            List<Planned> planned,
+            ClusterObjects cluster,
+            ObjectWriter writer,
+            Tally tally,
+            boolean dryRun,
+            Function<Planned, Optional<String>> obstacles) {
+        this.obstacles = obstacles;
         this.planned = planned;
         this.cluster = cluster;
         this.writer = writer;
@@ -108,6 +118,10 @@ final class Steps {
     }
 
     private Result restore(Planned object) {
+        Optional<String> obstacle = obstacles.apply(object);
+        if (obstacle.isPresent()) {
+            return Result.without(object, Done.Failed, obstacle.get(), false);
+        }
         if (dryRun) {
             boolean known = cluster.serves(object.to().resource())
                     && !newNamespaces.contains(String.valueOf(object.to().namespace()));

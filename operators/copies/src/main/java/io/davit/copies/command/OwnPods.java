@@ -1,10 +1,18 @@
 package io.davit.copies.command;
 
+import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.PodSecurityContext;
+import io.fabric8.kubernetes.api.model.SeccompProfileBuilder;
+import io.fabric8.kubernetes.api.model.SecurityContext;
+import io.fabric8.kubernetes.api.model.SecurityContextBuilder;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The pods that commands get when they need one of their own. */
@@ -17,6 +25,12 @@ public final class OwnPods {
 
     /** If whoever started it is gone, it ends by itself. */
     private static final Duration LONGEST = Duration.ofDays(1);
+
+    /** What root needs to restore owners, modes, devices and capabilities. The baseline Pod Security Standard allows all of them. */
+    private static final List<String> TO_WRITE =
+            List.of("CHOWN", "DAC_OVERRIDE", "FOWNER", "FSETID", "MKNOD", "SETFCAP");
+
+    private static final List<String> TO_READ = List.of("DAC_OVERRIDE");
 
     private OwnPods() {}
 
@@ -45,15 +59,14 @@ public final class OwnPods {
     }
 
     /**
-     * One that has the files of a volume.
+     * Returns a pod that mounts a PVC as root.
      *
-     * @param node where it has to run, since the volume is in use there; null for any
+     * @param workload the pod that has the volume mounted, if any
      */
     public static Pod withVolume(
-            String namespace, String image, String claim, boolean readOnly, @Nullable String node) {
-        return new PodBuilder(withImage(namespace, image, List.of()))
+            String namespace, String image, String claim, boolean readOnly, @Nullable Pod workload) {
+        Pod pod = new PodBuilder(withImage(namespace, image, List.of()))
                 .editSpec()
-                .withNodeName(node)
                 .addNewToleration()
                 .withOperator("Exists")
                 .endToleration()
@@ -62,10 +75,14 @@ public final class OwnPods {
                 .withNewPersistentVolumeClaim(claim, readOnly)
                 .endVolume()
                 .editFirstContainer()
-                .withNewSecurityContext()
-                .withRunAsUser(0L)
-                .withRunAsNonRoot(false)
-                .endSecurityContext()
+                .withSecurityContext(hardened()
+                        .withRunAsUser(0L)
+                        .withRunAsNonRoot(false)
+                        .withReadOnlyRootFilesystem(true)
+                        .editCapabilities()
+                        .withAdd(readOnly ? TO_READ : TO_WRITE)
+                        .endCapabilities()
+                        .build())
                 .addNewVolumeMount()
                 .withName(VOLUME)
                 .withMountPath(FILES)
@@ -74,5 +91,60 @@ public final class OwnPods {
                 .endContainer()
                 .endSpec()
                 .build();
+        if (workload != null) {
+            follow(pod, workload);
+        }
+        return pod;
+    }
+
+    /** Many volumes attach to one node only, and another SELinux label would lock the workload out of its files. */
+    private static void follow(Pod pod, Pod workload) {
+        pod.getSpec().setNodeName(workload.getSpec().getNodeName());
+        pod.getSpec().setImagePullSecrets(workload.getSpec().getImagePullSecrets());
+        workload.getSpec().getContainers().stream()
+                .map(Container::getSecurityContext)
+                .filter(Objects::nonNull)
+                .map(SecurityContext::getSeLinuxOptions)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .or(() -> Optional.ofNullable(workload.getSpec().getSecurityContext())
+                        .map(PodSecurityContext::getSeLinuxOptions))
+                .ifPresent(pod.getSpec().getContainers().getFirst().getSecurityContext()::setSeLinuxOptions);
+    }
+
+    /** Returns a copy that meets the restricted Pod Security Standard. */
+    static Pod restricted(Pod original, PodUser user) {
+        Pod pod = new PodBuilder(original).build();
+        Container container = pod.getSpec().getContainers().getFirst();
+        SecurityContext before = Objects.requireNonNullElseGet(container.getSecurityContext(), SecurityContext::new);
+        container.setSecurityContext(hardened()
+                .withRunAsUser(user.uid())
+                .withRunAsGroup(user.gid())
+                .withRunAsNonRoot(true)
+                .withReadOnlyRootFilesystem(before.getReadOnlyRootFilesystem())
+                .withSeLinuxOptions(before.getSeLinuxOptions())
+                .build());
+        PodSecurityContext shared = new PodSecurityContext();
+        List<Long> groups = new ArrayList<>(Objects.requireNonNullElse(user.supplementalGroups(), List.of()));
+        if (user.fsGroup() != null) {
+            groups.add(user.fsGroup());
+            // The kubelet changes the files for an fsGroup, which a backup must not cause.
+            if (container.getVolumeMounts().stream().anyMatch(mount -> !Boolean.TRUE.equals(mount.getReadOnly()))) {
+                shared.setFsGroup(user.fsGroup());
+            }
+        }
+        shared.setSupplementalGroups(groups);
+        pod.getSpec().setSecurityContext(shared);
+        return pod;
+    }
+
+    private static SecurityContextBuilder hardened() {
+        return new SecurityContextBuilder()
+                .withAllowPrivilegeEscalation(false)
+                .withSeccompProfile(
+                        new SeccompProfileBuilder().withType("RuntimeDefault").build())
+                .withNewCapabilities()
+                .withDrop("ALL")
+                .endCapabilities();
     }
 }

@@ -2,47 +2,86 @@ package io.davit.copies.command;
 
 import io.davit.copies.BackupException;
 import io.davit.copies.Permission;
+import io.davit.copies.Trouble;
 import io.davit.operator.runtime.match.SelectorText;
 import io.fabric8.kubernetes.api.model.ContainerState;
+import io.fabric8.kubernetes.api.model.ContainerStateWaiting;
 import io.fabric8.kubernetes.api.model.LabelSelector;
+import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.ResourceRequirementsBuilder;
+import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.KubernetesClientTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds pods that commands can run in, and starts own ones. */
 public final class Pods {
 
     /** Marks pods that live no longer than a command. */
-    static final String OWN = "davit.io/backup-pod";
+    public static final String OWN = "davit.io/backup-pod";
 
     /** Identifies the run or restore that such a pod belongs to. */
     private static final String OWNER = "davit.io/backup-pod-owner";
 
+    /** Names the resource that such a pod was started for, as {@code KIND/NAMESPACE/NAME}. */
+    private static final String REQUESTER = "davit.io/backup-pod-requester";
+
+    /** The codes with which admission plugins, policies and webhooks reject a request. */
+    private static final Set<Integer> REJECTED = Set.of(400, 403, 422);
+
+    private static final Set<String> STUCK = Set.of(
+            "ErrImagePull", "ImagePullBackOff", "ErrImageNeverPull", "InvalidImageName", "CreateContainerConfigError");
+
+    /** Long enough for the kubelet to retry a failed pull. */
+    private static final Duration STUCK_TIMEOUT = Duration.ofSeconds(45);
+
+    /** The resource that pods are started for. */
+    public record Requester(String kind, String namespace, String name) {}
+
     private final KubernetesClient client;
     private final Permission permission;
     private final String owner;
+    private final @Nullable Requester requester;
+    private final DataMover mover;
 
     public Pods(KubernetesClient client) {
         this(client, UUID.randomUUID().toString());
     }
 
-    /** @param owner identifies the work that pods are started for, across restarts of the operator */
     public Pods(KubernetesClient client, String owner) {
+        this(client, owner, null, DataMover.DEFAULT);
+    }
+
+    /**
+     * @param owner identifies the work that pods are started for, across restarts of the operator
+     * @param requester null if the work is not a resource of the cluster
+     */
+    public Pods(KubernetesClient client, String owner, @Nullable Requester requester, DataMover mover) {
         this.owner =
                 UUID.nameUUIDFromBytes(owner.getBytes(StandardCharsets.UTF_8)).toString();
         this.client = client;
         this.permission = new Permission(client);
+        this.requester = requester;
+        this.mover = mover;
+    }
+
+    public DataMover mover() {
+        return mover;
     }
 
     /**
@@ -77,17 +116,63 @@ public final class Pods {
         return labels != null && labels.containsKey(OWN);
     }
 
-    /** A pod that runs, and uses a claim: one of {@linkplain #isOwn our own} only if no other does. */
+    /** Returns the {@linkplain #isOwn own} pods of all owners, in all namespaces. */
+    public List<Pod> allOwn() {
+        return client.pods().inAnyNamespace().withLabel(OWN).list().getItems();
+    }
+
+    public static Optional<Requester> requester(Pod pod) {
+        return Optional.ofNullable(pod.getMetadata().getAnnotations())
+                .map(annotations -> annotations.get(REQUESTER))
+                .map(text -> text.split("/", -1))
+                .filter(parts -> parts.length == 3)
+                .map(parts -> new Requester(parts[0], parts[1], parts[2]));
+    }
+
+    /** Returns a pod on a node that mounts the PVC: one of {@linkplain #isOwn our own} only if no other does. */
     public Optional<Pod> using(String namespace, String claim) {
-        return client.pods().inNamespace(namespace).list().getItems().stream()
+        return mounting(namespace, claim)
                 .filter(pod -> pod.getSpec().getNodeName() != null)
-                .filter(pod -> pod.getStatus() != null
-                        && "Running".equals(pod.getStatus().getPhase()))
-                .filter(pod -> pod.getSpec().getVolumes().stream()
-                        .anyMatch(volume -> volume.getPersistentVolumeClaim() != null
-                                && claim.equals(
-                                        volume.getPersistentVolumeClaim().getClaimName())))
-                .min(Comparator.comparing(Pods::isOwn));
+                .min(Comparator.comparing(Pods::isOwn).thenComparing(pod -> !isReady(pod)));
+    }
+
+    /**
+     * Returns a pod that mounts the PVC, or will as soon as it can start. Pods of this owner do not count.
+     *
+     * @param patience how long to wait for pods that are about to go: terminating ones, and those of other backups and restores
+     */
+    public Optional<Pod> blocking(String namespace, String claim, Duration patience) {
+        long end = System.nanoTime() + patience.toNanos();
+        while (true) {
+            Optional<Pod> found = mounting(namespace, claim)
+                    .filter(pod -> !isOwn(pod)
+                            || !owner.equals(pod.getMetadata().getLabels().get(OWNER)))
+                    .min(Comparator.comparing(Pods::isLeaving));
+            if (found.filter(Pods::isLeaving).isEmpty() || System.nanoTime() >= end) {
+                return found;
+            }
+            pause();
+        }
+    }
+
+    private static boolean isLeaving(Pod pod) {
+        return isOwn(pod) || pod.getMetadata().getDeletionTimestamp() != null;
+    }
+
+    private Stream<Pod> mounting(String namespace, String claim) {
+        return client.pods().inNamespace(namespace).list().getItems().stream()
+                .filter(pod -> !hasEnded(pod) && !volumesOf(pod, claim).isEmpty());
+    }
+
+    /** Returns the names under which the pod has the PVC among its volumes. */
+    static List<String> volumesOf(Pod pod, String claim) {
+        return pod.getSpec().getVolumes().stream()
+                .filter(volume -> volume.getPersistentVolumeClaim() != null
+                        ? claim.equals(volume.getPersistentVolumeClaim().getClaimName())
+                        : volume.getEphemeral() != null
+                                && claim.equals(pod.getMetadata().getName() + "-" + volume.getName()))
+                .map(Volume::getName)
+                .toList();
     }
 
     private static void pause() {
@@ -115,20 +200,24 @@ public final class Pods {
                                 && condition.getStatus().equals("True"));
     }
 
-    /** Starts the pod and waits until commands can run in it. It is deleted when the result is closed. */
+    /** Starts a pod that cannot do without root. */
     public OwnPod start(Pod wanted, Duration patience) {
+        return start(wanted, null, patience);
+    }
+
+    /**
+     * Starts the pod and waits until commands can run in it. It is deleted when the result is closed.
+     *
+     * @param user who it runs as if the namespace rejects it as it is
+     */
+    public OwnPod start(Pod wanted, @Nullable PodUser user, Duration patience) {
         permission.requireCommands(wanted.getMetadata().getNamespace());
         client.pods()
                 .inNamespace(wanted.getMetadata().getNamespace())
                 .withLabel(OWN)
                 .withField("status.phase", "Failed")
                 .delete();
-        Pod made = client.resource(new PodBuilder(wanted)
-                        .editMetadata()
-                        .addToLabels(OWNER, owner)
-                        .endMetadata()
-                        .build())
-                .create();
+        Pod made = create(configured(wanted), user, patience);
         OwnPod own = new OwnPod(client, made);
         try {
             Pod started = started(made, patience);
@@ -141,34 +230,115 @@ public final class Pods {
                             .formatted(
                                     made.getMetadata().getNamespace(),
                                     made.getMetadata().getName(),
-                                    why(started)));
+                                    why(started) + imageAdvice(started)));
         } catch (RuntimeException e) {
             own.close();
             throw e;
         }
     }
 
+    private Pod configured(Pod wanted) {
+        Pod pod = new PodBuilder(wanted)
+                .editMetadata()
+                .addToLabels(OWNER, owner)
+                .addToAnnotations(
+                        requester == null
+                                ? Map.of()
+                                : Map.of(
+                                        REQUESTER,
+                                        String.join("/", requester.kind(), requester.namespace(), requester.name())))
+                .endMetadata()
+                .build();
+        if (pod.getSpec().getVolumes().isEmpty()) {
+            // The image is the user's. How much memory it needs is unknown, and pull secrets would replace those of the
+            // ServiceAccount.
+            pod.getSpec()
+                    .getContainers()
+                    .getFirst()
+                    .setResources(new ResourceRequirementsBuilder()
+                            .withRequests(mover.resources().getRequests())
+                            .build());
+        } else {
+            pod.getSpec().getContainers().getFirst().setResources(mover.resources());
+            pod.getSpec()
+                    .setImagePullSecrets(Stream.concat(
+                                    mover.imagePullSecrets().stream().map(LocalObjectReference::new),
+                                    pod.getSpec().getImagePullSecrets().stream())
+                            .distinct()
+                            .toList());
+        }
+        return pod;
+    }
+
+    private Pod create(Pod wanted, @Nullable PodUser user, Duration patience) {
+        long end = System.nanoTime() + patience.toNanos();
+        PodAdmission admission = new PodAdmission(mover.resources(), user);
+        Pod pod = wanted;
+        while (true) {
+            try {
+                return client.resource(pod).create();
+            } catch (KubernetesClientException e) {
+                String message = Trouble.describe(e);
+                boolean temporary = PodAdmission.isTemporary(message);
+                if (temporary && System.nanoTime() < end) {
+                    pause();
+                } else if (temporary
+                        || !REJECTED.contains(e.getCode())
+                        || message.contains("cannot create resource")
+                        || message.contains("is being terminated")) {
+                    throw e;
+                } else {
+                    pod = admission.next(pod, message);
+                }
+            }
+        }
+    }
+
     /** Deletes the pods that a killed operator started for the same owner: they would keep their volumes attached. */
     public void deleteLeftovers() {
-        client.pods()
-                .inAnyNamespace()
+        delete(client.pods().inAnyNamespace().withLabel(OWNER, owner).list().getItems());
+    }
+
+    /** The same in one namespace. */
+    public void deleteLeftovers(String namespace) {
+        delete(client.pods()
+                .inNamespace(namespace)
                 .withLabel(OWNER, owner)
                 .list()
-                .getItems()
-                .forEach(pod -> new OwnPod(client, pod).close());
+                .getItems());
+    }
+
+    private void delete(List<Pod> pods) {
+        pods.forEach(pod -> new OwnPod(client, pod).close());
     }
 
     /** The pod as it is when commands can run in it, when they never will, or when there was no more patience. */
     private Pod started(Pod made, Duration patience) {
-        try {
-            return client.resource(made)
-                    .waitUntilCondition(
-                            pod -> pod != null && (isReady(pod) || hasEnded(pod)),
-                            patience.toMillis(),
-                            TimeUnit.MILLISECONDS);
-        } catch (KubernetesClientTimeoutException e) {
-            return Objects.requireNonNullElse(client.resource(made).get(), made);
+        long end = System.nanoTime() + patience.toNanos();
+        while (true) {
+            try {
+                return client.resource(made)
+                        .waitUntilCondition(
+                                pod -> pod != null && (isReady(pod) || hasEnded(pod)),
+                                Math.min(patience.toMillis(), STUCK_TIMEOUT.toMillis()),
+                                TimeUnit.MILLISECONDS);
+            } catch (KubernetesClientTimeoutException e) {
+                Pod pod = client.resource(made).get();
+                if (pod == null || isStuck(pod) || System.nanoTime() >= end) {
+                    return Objects.requireNonNullElse(pod, made);
+                }
+            }
         }
+    }
+
+    private static boolean isStuck(Pod pod) {
+        return waiting(pod).anyMatch(state -> STUCK.contains(String.valueOf(state.getReason())));
+    }
+
+    private static Stream<ContainerStateWaiting> waiting(Pod pod) {
+        return Stream.ofNullable(pod.getStatus())
+                .flatMap(status -> status.getContainerStatuses().stream())
+                .flatMap(status -> Optional.ofNullable(status.getState()).map(ContainerState::getWaiting).stream());
     }
 
     private static boolean hasEnded(Pod pod) {
@@ -178,13 +348,21 @@ public final class Pods {
         return phase.equals("Failed") || phase.equals("Succeeded");
     }
 
+    private static String imageAdvice(Pod pod) {
+        return waiting(pod).anyMatch(state -> String.valueOf(state.getReason()).contains("Image"))
+                ? ". Check that the registry has the image, and that its pull secret exists in namespace "
+                        + pod.getMetadata().getNamespace()
+                : "";
+    }
+
     private static String why(Pod pod) {
         if (pod.getStatus() == null) {
             return "nothing is known of it";
         }
-        String waiting = pod.getStatus().getContainerStatuses().stream()
-                .map(status -> Optional.ofNullable(status.getState()).map(ContainerState::getWaiting))
-                .flatMap(Optional::stream)
+        if (pod.getStatus().getMessage() != null) {
+            return pod.getStatus().getMessage();
+        }
+        String waiting = waiting(pod)
                 .map(state -> state.getReason() + " " + Objects.requireNonNullElse(state.getMessage(), ""))
                 .collect(Collectors.joining(", "));
         return !waiting.isEmpty()

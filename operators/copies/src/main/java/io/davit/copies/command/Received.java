@@ -18,6 +18,7 @@ final class Received extends InputStream {
     private int size;
     private boolean paused;
     private boolean ended;
+    private boolean discarding;
     private @Nullable String failure;
 
     /** @param more asks for the next message */
@@ -26,13 +27,26 @@ final class Received extends InputStream {
     }
 
     synchronized void add(ByteBuffer message) {
-        waiting.add(message);
-        size += message.remaining();
+        if (!discarding) {
+            waiting.add(message);
+            size += message.remaining();
+        }
         notifyAll();
         if (size < MUCH) {
             more.run();
         } else {
             paused = true;
+        }
+    }
+
+    /** Drops all output, past and future, so that the command never blocks on writing it. */
+    synchronized void discard() {
+        discarding = true;
+        waiting.clear();
+        size = 0;
+        if (paused) {
+            paused = false;
+            more.run();
         }
     }
 

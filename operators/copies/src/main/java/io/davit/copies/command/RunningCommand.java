@@ -34,17 +34,35 @@ public final class RunningCommand implements AutoCloseable {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final int PIECE = 1 << 15;
     private static final int QUEUE = 1 << 20;
-    private static final int LONGEST_COMPLAINT = 2_000;
     private static final int SECONDS_TO_START = 60;
+
+    /** Interprets the standard error of a command that may succeed with an exit code other than 0. */
+    interface Diagnostics {
+
+        Diagnostics NONE = new Diagnostics() {};
+
+        /** Is called for each line. Warnings are left out of the failure message. */
+        default boolean isWarning(String line) {
+            return false;
+        }
+
+        /** Is called after the last line, if the exit code is not 0. */
+        default boolean accepts(int exitCode) {
+            return false;
+        }
+    }
 
     private final String name;
     private final List<String> command;
     private final CompletableFuture<@Nullable String> outcome = new CompletableFuture<>();
-    private final StringBuilder complaints = new StringBuilder();
+    private final Diagnostics diagnostics;
+    private final StandardError errors;
     private final CompletableFuture<WebSocket> socket = new CompletableFuture<>();
     private final Received output = new Received(() -> socket.thenAccept(WebSocket::request));
 
-    private RunningCommand(List<String> command, PodContainer place) {
+    private RunningCommand(List<String> command, PodContainer place, Diagnostics diagnostics) {
+        this.diagnostics = diagnostics;
+        this.errors = new StandardError(diagnostics);
         this.name = command.getFirst() + " in " + place;
         this.command = command;
     }
@@ -55,6 +73,12 @@ public final class RunningCommand implements AutoCloseable {
      */
     public static RunningCommand start(KubernetesClient client, PodContainer place, List<String> command, boolean input)
             throws IOException {
+        return start(client, place, command, input, Diagnostics.NONE);
+    }
+
+    static RunningCommand start(
+            KubernetesClient client, PodContainer place, List<String> command, boolean input, Diagnostics diagnostics)
+            throws IOException {
         StringBuilder uri = new StringBuilder(client.getMasterUrl().toString().replaceAll("/$", ""))
                 .append("/api/v1/namespaces/%s/pods/%s/exec?stdout=true&stderr=true"
                         .formatted(place.namespace(), place.pod()))
@@ -62,7 +86,7 @@ public final class RunningCommand implements AutoCloseable {
                 .append("&container=")
                 .append(encoded(place.container()));
         command.forEach(word -> uri.append("&command=").append(encoded(word)));
-        RunningCommand running = new RunningCommand(command, place);
+        RunningCommand running = new RunningCommand(command, place, diagnostics);
         CompletableFuture<WebSocket> opening = client.getHttpClient()
                 .newWebSocketBuilder()
                 .subprotocol(PROTOCOL)
@@ -103,9 +127,13 @@ public final class RunningCommand implements AutoCloseable {
         return output;
     }
 
-    /** Its standard input, which ends when this is closed. */
-    public OutputStream input() {
-        return new Input();
+    /** Sends the data to its standard input, and waits for it to end with 0. Its standard output is discarded. */
+    public void feed(InputStream data) throws IOException {
+        output.discard();
+        try (OutputStream input = new Input()) {
+            data.transferTo(input);
+        }
+        await();
     }
 
     /** Waits for the command to end with 0. What it still writes is thrown away. */
@@ -139,8 +167,8 @@ public final class RunningCommand implements AutoCloseable {
                 output.add(ByteBuffer.allocate(bytes.remaining()).put(bytes).flip());
                 return;
             }
-            if (stream == 2 && complaints.length() < LONGEST_COMPLAINT) {
-                complaints.append(StandardCharsets.UTF_8.decode(bytes));
+            if (stream == 2) {
+                errors.add(bytes);
             } else if (stream == 3 && bytes.hasRemaining()) {
                 end(failure(StandardCharsets.UTF_8.decode(bytes).toString()));
             }
@@ -162,10 +190,13 @@ public final class RunningCommand implements AutoCloseable {
     private @Nullable String failure(String status) {
         try {
             JsonNode read = JSON.readTree(status);
-            if (read.path("status").asText().equals("Success")) {
+            String said = errors.end();
+            int code = read.path("reason").asText().equals("NonZeroExitCode")
+                    ? read.at("/details/causes/0/message").asInt()
+                    : 0;
+            if (read.path("status").asText().equals("Success") || (code > 0 && diagnostics.accepts(code))) {
                 return null;
             }
-            String said = complaints.toString().strip();
             return name + " failed: " + outcome(read, command) + (said.isEmpty() ? "" : ": " + said);
         } catch (IOException e) {
             return name + " ended in an unknown way";

@@ -1,0 +1,80 @@
+package io.davit.backup;
+
+import io.davit.copies.Trouble;
+import io.davit.copies.command.Pods;
+import io.davit.crds.backup.BackupRun;
+import io.davit.crds.backup.Restore;
+import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.runtime.api.Kind;
+import io.davit.operator.runtime.api.KubernetesJson;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.time.Duration;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Deletes the pods of BackupRuns and Restores that have ended or been deleted. The garbage collector cannot: such a pod is often in another namespace
+ * than its resource. Every replica of the operator may do this at any time.
+ */
+public final class LeftoverPods implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(LeftoverPods.class);
+
+    private final KubernetesClient client;
+    private final ApiClient api;
+    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
+            Thread.ofVirtual().name("leftover-pods").factory());
+
+    public LeftoverPods(KubernetesClient client, KubernetesJson json) {
+        this.client = client;
+        this.api = new ApiClient(client, json, Duration.ofSeconds(30));
+    }
+
+    /** Deletes them soon, and then every minute until this is closed. */
+    public void start() {
+        var _ = timer.scheduleWithFixedDelay(this::delete, 10, 60, TimeUnit.SECONDS);
+    }
+
+    @Override
+    public void close() {
+        timer.shutdownNow();
+    }
+
+    void delete() {
+        try {
+            new Pods(client).allOwn().forEach(this::deleteIfLeftOver);
+        } catch (RuntimeException e) {
+            LOG.warn("Could not list leftover pods: {}", Trouble.describe(e));
+        }
+    }
+
+    private void deleteIfLeftOver(Pod pod) {
+        try {
+            if (Pods.requester(pod).filter(this::hasEnded).isPresent()) {
+                client.resource(pod).withGracePeriod(0).delete();
+                LOG.info("Deleted leftover {}", Pods.place(pod, null));
+            }
+        } catch (KubernetesClientException e) {
+            LOG.warn("Could not delete leftover {}: {}", Pods.place(pod, null), Trouble.describe(e));
+        }
+    }
+
+    private boolean hasEnded(Pods.Requester requester) {
+        return switch (requester.kind()) {
+            case "BackupRun" ->
+                api.get(Kind.of(BackupRun.class), requester.namespace(), requester.name())
+                        .map(RunStatus::hasEnded)
+                        .orElse(true);
+            case "Restore" ->
+                api.get(Kind.of(Restore.class), requester.namespace(), requester.name())
+                        .map(Restoring::hasEnded)
+                        .orElse(true);
+            default -> false;
+        };
+    }
+}

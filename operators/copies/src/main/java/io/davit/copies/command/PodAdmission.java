@@ -1,0 +1,77 @@
+package io.davit.copies.command;
+
+import io.davit.copies.BackupException;
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.ResourceRequirements;
+import java.util.EnumSet;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Adapts a pod to the admission policies of its namespace. Each change is tried once, after a rejection that it may resolve. */
+final class PodAdmission {
+
+    private enum Change {
+        LIMITS,
+        NO_RESOURCES,
+        NON_ROOT
+    }
+
+    private final Set<Change> tried = EnumSet.noneOf(Change.class);
+    private final ResourceRequirements resources;
+    private final @Nullable PodUser user;
+
+    /** @param user null if the pod has to run as root */
+    PodAdmission(ResourceRequirements resources, @Nullable PodUser user) {
+        this.resources = resources;
+        this.user = user;
+    }
+
+    /** Whether the rejection is one that a new namespace causes until its controllers have caught up. */
+    static boolean isTemporary(String message) {
+        return message.contains("error looking up service account") || message.contains("status unknown for quota");
+    }
+
+    /**
+     * Returns the pod to try next.
+     *
+     * @throws BackupException if no change can help
+     */
+    Pod next(Pod rejected, String message) {
+        boolean quota = message.contains("exceeded quota") || message.contains("failed quota");
+        boolean limitRange = message.contains(" per Container is ") || message.contains(" per Pod is ");
+        if (quota && message.contains("must specify") && tried.add(Change.LIMITS)) {
+            return with(rejected, resources);
+        }
+        if (limitRange && tried.add(Change.NO_RESOURCES)) {
+            // The LimitRange then applies its own defaults.
+            return with(rejected, new ResourceRequirements());
+        }
+        if (!quota && !limitRange && user != null && tried.add(Change.NON_ROOT)) {
+            return OwnPods.restricted(rejected, user);
+        }
+        String advice;
+        if (quota || limitRange) {
+            advice =
+                    "Make room for one more pod in the namespace's ResourceQuota and LimitRange, or change dataMover.resources in the chart";
+        } else if (user == null) {
+            advice =
+                    "The pod has to run as root, because the user who owns the files is not known. Allow that until it has finished:"
+                            + " the baseline Pod Security Standard is enough";
+        } else {
+            advice = "Exempt pods with the label " + Pods.OWN + " from the policy";
+        }
+        throw new BackupException(
+                "PodRejected",
+                "namespace %s rejects the pod that transfers the data: %s. %s"
+                        .formatted(rejected.getMetadata().getNamespace(), message, advice));
+    }
+
+    private static Pod with(Pod pod, ResourceRequirements resources) {
+        Pod changed = new PodBuilder(pod).build();
+        Container container = changed.getSpec().getContainers().getFirst();
+        container.setResources(resources);
+        return changed;
+    }
+}

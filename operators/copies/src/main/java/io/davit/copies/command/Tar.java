@@ -1,0 +1,52 @@
+package io.davit.copies.command;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/** The implementations of tar, and their command lines. */
+public enum Tar {
+    GNU,
+    BUSYBOX,
+    OTHER;
+
+    /** ACLs and capabilities are extended attributes. SELinux labels are specific to a pod, and set when it mounts the volume. */
+    private static final List<String> METADATA =
+            List.of("--numeric-owner", "--xattrs", "--xattrs-include=*", "--xattrs-exclude=security.selinux");
+
+    /** @param version the output of {@code tar --version} */
+    static Tar of(String version) {
+        if (version.contains("GNU tar")) {
+            return GNU;
+        }
+        return version.toLowerCase(Locale.ROOT).contains("busybox") ? BUSYBOX : OTHER;
+    }
+
+    List<String> create(String directory) {
+        // Access and change times cannot be restored, and would defeat deduplication.
+        return command(
+                directory,
+                List.of(
+                        "--format=posix",
+                        "--sparse",
+                        "--pax-option=exthdr.name=%d/PaxHeaders/%f,delete=atime,delete=ctime"),
+                List.of("-cf", "-", "."));
+    }
+
+    List<String> extract(String directory) {
+        return command(
+                directory,
+                List.of("--same-owner", "--same-permissions", "--warning=no-timestamp"),
+                List.of("-xf", "-"));
+    }
+
+    private List<String> command(String directory, List<String> gnuOptions, List<String> operation) {
+        List<String> command = new ArrayList<>(List.of("tar", "-C", directory));
+        if (this == GNU) {
+            command.addAll(METADATA);
+            command.addAll(gnuOptions);
+        }
+        command.addAll(operation);
+        return command;
+    }
+}

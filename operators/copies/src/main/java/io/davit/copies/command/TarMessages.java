@@ -1,0 +1,133 @@
+package io.davit.copies.command;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sorts the messages of GNU tar and BusyBox tar into warnings and errors. Both exit with an error code after either, so an unknown message is an error.
+ */
+final class TarMessages implements RunningCommand.Diagnostics {
+
+    private static final int EXAMPLES = 3;
+    private static final int LONGEST_EXAMPLE = 200;
+
+    private static final List<String> IRRELEVANT = List.of(
+            ": socket ignored",
+            "tar: Exiting with failure status due to previous errors",
+            "tar: error exit delayed from previous errors");
+
+    /** These belong to the storage, and only root has access to them. */
+    private static final List<String> OF_STORAGE = List.of(
+            "tar: ./lost+found: Cannot open: Permission denied",
+            "tar: can't open './lost+found': Permission denied",
+            "tar: ./lost+found: Permission denied");
+
+    private enum Warning {
+        REMOVED(
+                true,
+                "removed or renamed before they were read",
+                ": File removed before we read it",
+                ": No such file or directory"),
+        CHANGED(true, "changed while they were read", ": file changed as we read it", ": File shrank by "),
+        OWNER(false, "restored with another owner or group", ": Cannot change ownership to "),
+        MODE(false, "restored with another mode or time", ": Cannot change mode to ", ": Cannot utime: "),
+        ATTRIBUTES(
+                false, "restored without an extended attribute, ACL or capability", "' extended attribute for file '");
+
+        private final boolean ofBackup;
+        private final String description;
+
+        @SuppressWarnings("ImmutableEnumChecker")
+        private final List<String> markers;
+
+        Warning(boolean ofBackup, String description, String... markers) {
+            this.ofBackup = ofBackup;
+            this.description = description;
+            this.markers = List.of(markers);
+        }
+
+        /** File names come before the message, and may contain anything. */
+        int position(String line) {
+            return markers.stream().mapToInt(line::lastIndexOf).max().orElse(-1);
+        }
+    }
+
+    private final boolean backup;
+    private final Map<Warning, Long> counts = new EnumMap<>(Warning.class);
+    private final Map<Warning, List<String>> examples = new EnumMap<>(Warning.class);
+    private boolean explained;
+    private @Nullable String error;
+
+    /** @param backup whether tar creates an archive */
+    TarMessages(boolean backup) {
+        this.backup = backup;
+    }
+
+    @Override
+    public synchronized boolean isWarning(String line) {
+        if (IRRELEVANT.stream().anyMatch(line::endsWith)) {
+            return true;
+        }
+        Optional<Warning> warning = Stream.of(Warning.values())
+                .filter(each -> each.ofBackup == backup && each.position(line) >= 0)
+                .max(Comparator.comparingInt(each -> each.position(line)))
+                .filter(each -> !backup || line.indexOf(": ", each.position(line) + 1) < 0);
+        // The mount point belongs to the storage, too. Without it there is no archive.
+        boolean mountPoint = line.startsWith("tar: .: ");
+        if (OF_STORAGE.contains(line) || (!backup && mountPoint && warning.isPresent())) {
+            explained = true;
+        } else if (warning.isEmpty() || (mountPoint && warning.get() == Warning.REMOVED)) {
+            error = error == null ? line : error;
+            return false;
+        } else {
+            explained = true;
+            add(warning.get(), line);
+        }
+        return true;
+    }
+
+    private void add(Warning warning, String line) {
+        String file = warning == Warning.ATTRIBUTES
+                ? line.substring(line.indexOf(" for file '") + " for file '".length())
+                        .replaceFirst("': [^']*$", "")
+                : line.substring(0, warning.position(line))
+                        .replaceFirst("^tar: (can't \\w+ ')?", "")
+                        .replaceFirst("('|: Cannot \\w+)$", "");
+        String example = file.substring(0, Math.min(file.length(), LONGEST_EXAMPLE));
+        List<String> some = examples.computeIfAbsent(warning, any -> new ArrayList<>());
+        if (!some.contains(example)) {
+            counts.merge(warning, 1L, Long::sum);
+            if (some.size() < EXAMPLES) {
+                some.add(example);
+            }
+        }
+    }
+
+    @Override
+    public synchronized boolean accepts(int exitCode) {
+        // Higher codes are signals.
+        return exitCode <= 2 && explained && error == null;
+    }
+
+    synchronized boolean isPermissionDenied() {
+        return error != null && (error.endsWith("Permission denied") || error.endsWith("Operation not permitted"));
+    }
+
+    /** One sentence for each kind of warning. */
+    synchronized List<String> warnings() {
+        return counts.entrySet().stream()
+                .map(each -> "files %s (%d): %s%s"
+                        .formatted(
+                                each.getKey().description,
+                                each.getValue(),
+                                String.join(", ", examples.getOrDefault(each.getKey(), List.of())),
+                                each.getValue() > EXAMPLES ? ", …" : ""))
+                .toList();
+    }
+}

@@ -1,0 +1,133 @@
+package io.davit.copies.command;
+
+import io.davit.copies.BackupException;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The files of a volume, accessed through a data mover pod. Closing this deletes the pod. */
+public final class VolumeFiles implements AutoCloseable {
+
+    private static final int LONGEST_OUTPUT = 1 << 16;
+
+    /** A pattern cannot expand to any number of names, but not every image has find. */
+    private static final String DELETE = """
+            if command -v find > /dev/null; then
+              find . -type d ! -path . ! -path './lost+found*' ! -perm -700 -exec chmod u+rwx {} ';' 2> /dev/null
+              find . -mindepth 1 -maxdepth 1 ! -name lost+found -exec rm -rf {} +
+            else
+              rm -rf ./* ./.[!.]* ./..?*
+            fi""";
+
+    /** Consumes an archive. */
+    public interface ArchiveConsumer {
+        void accept(InputStream archive) throws IOException;
+    }
+
+    private final KubernetesClient client;
+    private final OwnPod pod;
+
+    public VolumeFiles(KubernetesClient client, OwnPod pod) {
+        this.client = client;
+        this.pod = pod;
+    }
+
+    public boolean isRoot() {
+        return pod.nonRootUser().isEmpty();
+    }
+
+    public Tar tar() throws IOException {
+        return Tar.of(run("tar --version < /dev/null 2>&1; true"));
+    }
+
+    /** Returns the first owner other than root among the files near the top of the volume. */
+    public Optional<PodUser> owner() throws IOException {
+        String found = run("find . -maxdepth 3 ! -user 0 -exec stat -c %u:%g {} + 2> /dev/null | head -n 1; true");
+        if (!found.matches("[0-9]{1,10}:[0-9]{1,10}")) {
+            return Optional.empty();
+        }
+        String[] ids = found.split(":", -1);
+        long gid = Long.parseLong(ids[1]);
+        return Optional.of(new PodUser(Long.parseLong(ids[0]), gid, gid, null))
+                .filter(user -> user.uid() <= Integer.MAX_VALUE && gid <= Integer.MAX_VALUE);
+    }
+
+    /** Returns the first file that matches one of the shell patterns. */
+    public Optional<String> find(String patterns) throws IOException {
+        return run("ls -d " + patterns + " 2>/dev/null; true").lines().findFirst();
+    }
+
+    /** Streams an archive of all files, and returns warnings about those that it does not have as they were. */
+    public List<String> archive(Tar tar, ArchiveConsumer consumer) throws IOException {
+        TarMessages messages = new TarMessages(true);
+        try (RunningCommand running =
+                RunningCommand.start(client, pod.place(), tar.create(OwnPods.FILES), false, messages)) {
+            consumer.accept(running.output());
+        } catch (IOException | RuntimeException e) {
+            requireAccess(messages, e);
+            throw e;
+        }
+        List<String> warnings = new ArrayList<>(messages.warnings());
+        if (tar == Tar.BUSYBOX) {
+            warnings.add("BusyBox tar does not keep extended attributes, ACLs, holes, or user IDs above 2097151:"
+                    + " use Davit's data mover image or another with GNU tar");
+        }
+        return warnings;
+    }
+
+    /** Extracts an archive, and returns warnings about metadata that could not be restored. */
+    public List<String> extract(Tar tar, InputStream archive) throws IOException {
+        TarMessages messages = new TarMessages(false);
+        try (RunningCommand running =
+                RunningCommand.start(client, pod.place(), tar.extract(OwnPods.FILES), true, messages)) {
+            running.feed(archive);
+        } catch (IOException e) {
+            requireAccess(messages, e);
+            throw e;
+        }
+        if (tar == Tar.GNU) {
+            run("sync -f .");
+        }
+        return messages.warnings().stream()
+                .map(warning -> isRoot() ? warning : warning + " (" + withoutRoot() + ")")
+                .toList();
+    }
+
+    /** Deletes everything but {@code lost+found}. */
+    public void deleteAll() throws IOException {
+        run(DELETE);
+    }
+
+    private void requireAccess(TarMessages messages, Exception failure) {
+        if (!isRoot() && messages.isPermissionDenied()) {
+            throw new BackupException(
+                    "FilesNotAccessible",
+                    "%s; %s. Give that user access to the files, allow root with the baseline Pod Security Standard, or use a VolumeSnapshotClass"
+                            .formatted(failure.getMessage(), withoutRoot()),
+                    failure);
+        }
+    }
+
+    private String withoutRoot() {
+        return "namespace %s does not admit root, so the data mover ran as user %d"
+                .formatted(pod.place().namespace(), pod.nonRootUser().orElseThrow());
+    }
+
+    private String run(String script) throws IOException {
+        List<String> command = List.of("sh", "-c", "cd " + OwnPods.FILES + " || exit 1\n" + script);
+        try (RunningCommand running = RunningCommand.start(client, pod.place(), command, false)) {
+            String output = new String(running.output().readNBytes(LONGEST_OUTPUT), StandardCharsets.UTF_8);
+            running.await();
+            return output.strip();
+        }
+    }
+
+    @Override
+    public void close() {
+        pod.close();
+    }
+}
