@@ -5,20 +5,23 @@ import io.davit.etcd.member.EtcdException;
 import io.davit.etcd.member.EtcdException.Reason;
 import io.davit.etcd.member.Member;
 import io.davit.etcd.member.Tls;
+import io.davit.etcd.member.User;
 import io.davit.operator.Waiting;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.Kind;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import io.fabric8.kubernetes.api.model.Secret;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Finds members of etcd clusters, with the certificates that they ask for. */
+/** Finds members of etcd clusters, with the certificates and the user that they require. */
 final class Clusters {
 
     private static final Kind<Secret> SECRETS = Kind.of(Secret.class);
@@ -32,32 +35,42 @@ final class Clusters {
     /** The first member that answers, and has what the cluster has. */
     Member member(String namespace, EtcdConnection etcd) {
         List<Member> members = members(namespace, etcd);
-        List<String> problems = new ArrayList<>();
+        List<EtcdException> problems = new ArrayList<>();
         Optional<Member> found =
                 members.stream().filter(member -> catchesUp(member, problems)).findFirst();
         members.stream()
                 .filter(member -> found.isEmpty() || member != found.get())
                 .forEach(Member::close);
-        return found.orElseThrow(
-                () -> new EtcdException(Reason.Unavailable, "no member can be used: " + String.join("; ", problems)));
+        return found.orElseThrow(() -> new EtcdException(
+                problems.stream().allMatch(problem -> problem.reason() == Reason.Denied)
+                        ? Reason.Denied
+                        : Reason.Unavailable,
+                problems.stream()
+                        .map(EtcdException::getMessage)
+                        .collect(Collectors.joining("; ", "no member can be used: ", ""))));
     }
 
-    private static boolean catchesUp(Member member, List<String> problems) {
+    private static boolean catchesUp(Member member, List<EtcdException> problems) {
         try {
             member.catchUp();
             return true;
         } catch (EtcdException e) {
-            problems.add(String.valueOf(e.getMessage()));
+            problems.add(e);
             return false;
         }
     }
 
     /** All that are named. Nothing is asked of them yet. */
     List<Member> members(String namespace, EtcdConnection etcd) {
-        Tls tls = tls(namespace, etcd.secretRef());
+        Map<String, String> secret = secret(namespace, etcd.secretRef());
+        Tls tls = secret.containsKey("ca.crt")
+                ? Tls.of(bytes(secret, "ca.crt"), bytes(secret, "tls.crt"), bytes(secret, "tls.key"))
+                : null;
+        User user =
+                secret.containsKey("username") ? new User(text(secret, "username"), text(secret, "password")) : null;
         List<Member> members = new ArrayList<>();
         try {
-            etcd.endpoints().forEach(endpoint -> members.add(Member.at(endpoint, tls)));
+            etcd.endpoints().forEach(endpoint -> members.add(Member.at(endpoint, tls, user)));
             return members;
         } catch (EtcdException e) {
             members.forEach(Member::close);
@@ -65,18 +78,30 @@ final class Clusters {
         }
     }
 
-    private @Nullable Tls tls(String namespace, @Nullable LocalObjectReference reference) {
+    private Map<String, String> secret(String namespace, @Nullable LocalObjectReference reference) {
         if (reference == null) {
-            return null;
+            return Map.of();
         }
         String name = reference.getName();
         Map<String, String> data = api.get(SECRETS, namespace, name)
                 .map(secret -> Objects.requireNonNullElse(secret.getData(), Map.<String, String>of()))
                 .orElseThrow(() -> new Waiting("Missing", "Secret %s/%s does not exist".formatted(namespace, name)));
-        if (!data.containsKey("ca.crt")) {
-            throw new Waiting("MissingKey", "Secret %s/%s has no ca.crt".formatted(namespace, name));
+        if (data.containsKey("username") != data.containsKey("password")) {
+            throw new Waiting(
+                    "MissingKey",
+                    "Secret %s/%s must have both username and password, or neither".formatted(namespace, name));
         }
-        return Tls.of(bytes(data, "ca.crt"), bytes(data, "tls.crt"), bytes(data, "tls.key"));
+        if (!data.containsKey("ca.crt") && !data.containsKey("username")) {
+            throw new Waiting(
+                    "MissingKey",
+                    "Secret %s/%s has no ca.crt, and no username and password".formatted(namespace, name));
+        }
+        return data;
+    }
+
+    /** Without the line break that ends a file. */
+    private static String text(Map<String, String> data, String key) {
+        return new String(bytes(data, key), StandardCharsets.UTF_8).replaceFirst("\\r?\\n\\z", "");
     }
 
     private static byte[] bytes(Map<String, String> data, String key) {

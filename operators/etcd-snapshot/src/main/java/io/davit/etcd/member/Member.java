@@ -51,14 +51,23 @@ public final class Member implements AutoCloseable {
     /** For questions that a member without a leader must not answer from what it has. */
     private final Channel led;
 
-    private Member(String endpoint, ManagedChannel channel) {
+    private final @Nullable User user;
+    private final Token token = new Token();
+
+    private Member(String endpoint, ManagedChannel channel, @Nullable User user) {
         this.endpoint = endpoint;
         this.channel = channel;
+        this.user = user;
         this.led = ClientInterceptors.intercept(channel, MetadataUtils.newAttachHeadersInterceptor(needsLeader()));
     }
 
     /** @param tls needed for {@code https} */
     public static Member at(String endpoint, @Nullable Tls tls) {
+        return at(endpoint, tls, null);
+    }
+
+    /** @param user needed if etcd has authentication enabled, unless the certificate names one */
+    public static Member at(String endpoint, @Nullable Tls tls, @Nullable User user) {
         URI uri = EtcdUrl.read(endpoint)
                 .orElseThrow(() -> new EtcdException(
                         Reason.InvalidEndpoint,
@@ -77,7 +86,8 @@ public final class Member implements AutoCloseable {
                         .maxInboundMessageSize(Integer.MAX_VALUE)
                         .keepAliveTime(SIGN_OF_LIFE.toSeconds(), TimeUnit.SECONDS)
                         .disableRetry()
-                        .build());
+                        .build(),
+                user);
     }
 
     private static Metadata needsLeader() {
@@ -142,10 +152,11 @@ public final class Member implements AutoCloseable {
     /** The snapshot in parts, as the member sends them; no more than one is in memory. It has all that was written before. */
     public Iterator<ByteString> snapshot() {
         catchUp();
+        authenticate();
         Iterator<ByteString> answers = ClientCalls.blockingServerStreamingCall(
                 channel,
                 Methods.of(MAINTENANCE, "Snapshot", MethodType.SERVER_STREAMING),
-                CallOptions.DEFAULT.withDeadlineAfter(LONG.toMinutes() * 8, TimeUnit.MINUTES),
+                options().withDeadlineAfter(LONG.toMinutes() * 8, TimeUnit.MINUTES),
                 ByteString.EMPTY);
         return new Iterator<>() {
             @Override
@@ -248,7 +259,32 @@ public final class Member implements AutoCloseable {
 
     /** Begins to tell of each change from a revision on. It ends when the member is cut off from the others. */
     public Watch watch(long revision) {
+        // Etcd checks the token only when a watch starts.
+        authenticate();
         return new Watch(this, led, revision);
+    }
+
+    CallOptions options() {
+        return CallOptions.DEFAULT.withCallCredentials(token);
+    }
+
+    /** Gets a new token, if there is a user. */
+    private void authenticate() {
+        if (user == null) {
+            return;
+        }
+        Message request = new Message()
+                .with(1, ByteString.copyFromUtf8(user.name()))
+                .with(2, ByteString.copyFromUtf8(user.password()));
+        try {
+            token.set(send(led, "etcdserverpb.Auth", "Authenticate", request, CallOptions.DEFAULT, SOON)
+                    .text(2));
+        } catch (EtcdException e) {
+            if (!String.valueOf(e.getMessage()).contains("authentication is not enabled")) {
+                throw e;
+            }
+            token.set("");
+        }
     }
 
     private Message call(String service, String method, Message request, Duration patience) {
@@ -256,10 +292,24 @@ public final class Member implements AutoCloseable {
     }
 
     private Message call(Channel through, String service, String method, Message request, Duration patience) {
+        try {
+            return send(through, service, method, request, options(), patience);
+        } catch (EtcdException e) {
+            if (user == null || e.reason() != Reason.Denied) {
+                throw e;
+            }
+            // There is no token yet, or it has expired. Etcd has not applied the request.
+            authenticate();
+            return send(through, service, method, request, options(), patience);
+        }
+    }
+
+    private Message send(
+            Channel through, String service, String method, Message request, CallOptions options, Duration patience) {
         return Message.read(asked(() -> ClientCalls.blockingUnaryCall(
                 through,
                 Methods.of(service, method, MethodType.UNARY),
-                CallOptions.DEFAULT.withDeadlineAfter(patience.toMillis(), TimeUnit.MILLISECONDS),
+                options.withDeadlineAfter(patience.toMillis(), TimeUnit.MILLISECONDS),
                 request.bytes())));
     }
 
@@ -286,8 +336,13 @@ public final class Member implements AutoCloseable {
             case CANCELLED -> Reason.Interrupted;
             case UNAUTHENTICATED, PERMISSION_DENIED -> Reason.Denied;
             case OUT_OF_RANGE -> Reason.Compacted;
-            default -> Reason.Refused;
+            default -> Token.isRejected(status) ? Reason.Denied : Reason.Refused;
         };
+        if (reason == Reason.Denied) {
+            said += user == null
+                    ? "; name a Secret with the username and password of a user that has the role root"
+                    : "; check the password of user %s, and that it has the role root".formatted(user);
+        }
         return new EtcdException(
                 reason,
                 "etcd at %s: %s"

@@ -2,7 +2,6 @@ package io.davit.etcd.member;
 
 import com.google.protobuf.ByteString;
 import io.davit.etcd.member.EtcdException.Reason;
-import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
 import io.grpc.Metadata;
@@ -40,7 +39,7 @@ public final class Watch implements AutoCloseable {
         this.member = member;
         this.call = channel.newCall(
                 Methods.of("etcdserverpb.Watch", "Watch", MethodType.BIDI_STREAMING),
-                CallOptions.DEFAULT.withMaxInboundMessageSize(MAX_RESPONSE_BYTES));
+                member.options().withMaxInboundMessageSize(MAX_RESPONSE_BYTES));
         call.start(
                 new ClientCall.Listener<>() {
                     @Override
