@@ -1,12 +1,18 @@
 package io.davit.app;
 
+import io.davit.etcd.copy.RecoveryPoint;
+import io.davit.etcd.copy.RecoveryPoints;
+import io.davit.etcd.copy.RecoveryTarget;
 import io.davit.etcd.copy.Series;
 import io.davit.etcd.copy.SnapshotFacts;
 import io.davit.repository.Repository;
+import io.davit.repository.RepositoryException;
 import io.davit.repository.Run;
+import java.io.IOException;
+import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Parameters;
@@ -31,7 +37,9 @@ final class EtcdCopyOption {
 
     /** All that a repository has, newest first. */
     static List<Run> all(Repository repository) {
-        return repository.runs().stream().filter(SnapshotFacts::isSnapshot).toList();
+        return repository.runsWithUntested().stream()
+                .filter(SnapshotFacts::isSnapshot)
+                .toList();
     }
 
     /** As users say it. */
@@ -39,32 +47,29 @@ final class EtcdCopyOption {
         return Series.shown(run.id().series());
     }
 
-    /** @param until the revision that is wanted: the snapshot must not be later */
-    Run find(Repository repository, Optional<Long> until) {
-        List<Run> runs = ofSchedule(all(repository));
-        return runs.stream()
-                .filter(run ->
-                        snapshot == null ? run.isVerified() : run.id().name().equals(snapshot))
-                .filter(run -> until.isEmpty() || SnapshotFacts.of(run).revision() <= until.get())
-                .findFirst()
-                .orElseThrow(() -> new Problem(
-                        snapshot != null
-                                ? "there is no snapshot \"%s\" that fits: see davit etcd list".formatted(snapshot)
-                                : "no snapshot that fits was verified: name one that davit etcd list shows"));
+    /** Returns the state to restore: up to a revision or a time, or else the latest. */
+    RecoveryPoint find(Repository repository, @Nullable Long revision, @Nullable Instant time) throws IOException {
+        return new RecoveryPoints(repository, series(repository))
+                .find(new RecoveryTarget(snapshot, revision, time), Instant.now());
     }
 
-    private List<Run> ofSchedule(List<Run> runs) {
-        Set<String> names = runs.stream().map(EtcdCopyOption::schedule).collect(Collectors.toSet());
-        if (schedule == null) {
-            if (names.size() > 1) {
-                throw new Problem("there are snapshots of several schedules: name one of " + String.join(", ", names));
-            }
-            return runs;
+    private String series(Repository repository) {
+        List<Run> runs = all(repository);
+        Set<String> names = runs.stream().map(EtcdCopyOption::schedule).collect(Collectors.toCollection(TreeSet::new));
+        if (schedule == null && names.size() > 1) {
+            throw new Problem("there are snapshots of several schedules: name one of " + String.join(", ", names));
         }
-        String wanted = schedule.contains("/") ? schedule : "default/" + schedule;
-        if (!names.contains(wanted)) {
-            throw new Problem("there are no snapshots of %s here: see davit etcd list".formatted(wanted));
-        }
-        return runs.stream().filter(run -> schedule(run).equals(wanted)).toList();
+        String wanted = schedule == null || schedule.contains("/") ? schedule : "default/" + schedule;
+        return runs.stream()
+                .filter(run -> wanted == null || schedule(run).equals(wanted))
+                .findFirst()
+                .map(run -> run.id().series())
+                .orElseThrow(() -> new Problem("there are no snapshots of %s here: %s"
+                        .formatted(
+                                wanted == null ? "etcd" : wanted,
+                                repository.problems().stream()
+                                        .findFirst()
+                                        .map(RepositoryException::getMessage)
+                                        .orElse("see davit etcd list"))));
     }
 }

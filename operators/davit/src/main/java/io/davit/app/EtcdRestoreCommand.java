@@ -1,6 +1,7 @@
 package io.davit.app;
 
 import io.davit.apiserver.files.DataDirectory;
+import io.davit.etcd.copy.RecoveryPoint;
 import io.davit.etcd.copy.SnapshotCopies;
 import io.davit.etcd.copy.SnapshotFacts;
 import io.davit.etcd.copy.StoreCopies;
@@ -16,7 +17,10 @@ import java.io.InputStream;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.time.InstantSource;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -77,6 +81,12 @@ final class EtcdRestoreCommand implements Runnable {
     private @Nullable Long until;
 
     @Option(
+            names = "--to-time",
+            paramLabel = "TIME",
+            description = "Omits the changes that were made after this time, such as 2026-03-01T12:00:00Z.")
+    private @Nullable String time;
+
+    @Option(
             names = "--bump-revision",
             paramLabel = "NUMBER",
             description = "By how much the revision is raised, so that no client sees one again that it has seen"
@@ -93,9 +103,10 @@ final class EtcdRestoreCommand implements Runnable {
             throw new ParameterException(
                     spec.commandLine(), "--bump-revision must be 1 or more: revisions must never be seen again");
         }
+        Instant instant = instant();
         try (Repository repository = location.open()) {
-            Optional<Long> wanted = Optional.ofNullable(until);
-            Run run = copy.find(repository, wanted);
+            RecoveryPoint point = copy.find(repository, until, instant);
+            Run run = point.run();
             if (SnapshotFacts.of(run).isOfStore()) {
                 restoreStore(repository, run);
                 return;
@@ -105,7 +116,7 @@ final class EtcdRestoreCommand implements Runnable {
                     token == null ? "restored-" + run.id() : token);
             SnapshotCopies.Restored restored = new SnapshotCopies(
                             repository, directory.toAbsolutePath(), InstantSource.system())
-                    .restore(run, wanted, cluster, name, raise, directory);
+                    .restore(run, Optional.of(point.revision()), cluster, name, raise, directory);
             PrintWriter out = spec.commandLine().getOut();
             out.printf(
                     "Restored revision %d from %s %s into %s%n",
@@ -122,9 +133,23 @@ final class EtcdRestoreCommand implements Runnable {
         }
     }
 
+    private @Nullable Instant instant() {
+        if (time != null && until != null) {
+            throw new ParameterException(spec.commandLine(), "use --to-revision or --to-time, not both");
+        }
+        try {
+            return time == null ? null : OffsetDateTime.parse(time).toInstant();
+        } catch (DateTimeParseException e) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "--to-time must be a time with its zone, such as 2026-03-01T12:00:00Z, not '%s'".formatted(time),
+                    e);
+        }
+    }
+
     /** What davit up keeps its objects in goes back there. */
     private void restoreStore(Repository repository, Run run) throws IOException {
-        if (until != null || members != null) {
+        if ((until != null && until != SnapshotFacts.of(run).revision()) || members != null) {
             throw new ParameterException(
                     spec.commandLine(),
                     "%s is no snapshot of etcd, but of davit up: leave out --to-revision and --initial-cluster"

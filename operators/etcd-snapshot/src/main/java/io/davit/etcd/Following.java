@@ -123,7 +123,7 @@ final class Following {
         String lost = "";
         for (long start :
                 end > 0 && end < snapshot ? new long[] {end, snapshot} : new long[] {Math.max(end, snapshot)}) {
-            try (ChangeRecorder recorder = new ChangeRecorder(member, chain, start)) {
+            try (ChangeRecorder recorder = new ChangeRecorder(member, chain, start, clock)) {
                 return follow(schedule, settings, recorder, chain, progress);
             } catch (EtcdException e) {
                 if (e.reason() == Reason.WentBack) {

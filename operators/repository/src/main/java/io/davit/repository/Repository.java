@@ -80,6 +80,11 @@ public final class Repository implements AutoCloseable {
         return catalog.list(names.ofSeries(series)).readable();
     }
 
+    /** The damaged manifests and verifications of a series. */
+    public List<RepositoryException> unreadableRuns(String series) {
+        return catalog.list(names.ofSeries(series)).problems();
+    }
+
     /** One whose verification alone is damaged counts as not tested. */
     public Optional<Run> run(RunId id) {
         Catalog.Listing listing = catalog.list(names.of(id));

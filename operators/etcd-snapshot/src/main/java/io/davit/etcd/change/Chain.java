@@ -3,15 +3,20 @@ package io.davit.etcd.change;
 import io.davit.etcd.member.EtcdException;
 import io.davit.etcd.member.EtcdException.Reason;
 import io.davit.repository.Journal;
+import io.davit.repository.Repository;
+import io.davit.repository.RepositoryException;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +31,9 @@ import org.slf4j.LoggerFactory;
  *
  * <p>There is a link every few seconds, and reading each takes a request. So {@linkplain #merge many are put together} later, in a journal of their own. Whoever
  * writes after a long pause may then take a number again: what both links have is the same, and counts once.
+ *
+ * <p>A missing link shows as a gap before the next one. So that the loss of the last link shows too, each link is followed by an empty marker that has the
+ * number of its last revision.
  */
 public final class Chain {
 
@@ -49,11 +57,13 @@ public final class Chain {
 
     private final Journal journal;
     private final Journal merged;
+    private final Journal markers;
 
-    /** @param merged for links that were put together */
-    public Chain(Journal journal, Journal merged) {
-        this.journal = journal;
-        this.merged = merged;
+    /** @param name of the history in the repository */
+    public Chain(Repository repository, String name) {
+        this.journal = repository.journal(name);
+        this.merged = repository.journal(name + "/merged");
+        this.markers = repository.journal(name + "/markers");
     }
 
     /** Where a link is. */
@@ -73,6 +83,7 @@ public final class Chain {
         Optional<byte[]> link = journal.read(List.of(number)).findFirst().orElseThrow();
         if (link.isEmpty()) {
             LOG.warn("The changes after revision {} are damaged, and are taken from etcd again", number);
+            mark(number + 1);
             journal.delete(List.of(number));
         }
         return Optional.of(link.map(bytes -> Link.read(bytes).last()).orElse(number));
@@ -89,13 +100,22 @@ public final class Chain {
 
     /** Deletes all links, and with them the mark that it is closed. */
     public void delete() {
+        markers.delete(markers.numbers());
         merged.delete(merged.numbers());
         journal.delete(journal.numbers());
     }
 
     /** @return false if somebody else has written what comes after that revision */
     boolean add(Link link) {
-        return journal.add(link.after(), link.bytes());
+        boolean added = journal.add(link.after(), link.bytes());
+        if (added) {
+            mark(link.last());
+        }
+        return added;
+    }
+
+    private void mark(long revision) {
+        markers.add(revision, new byte[0]);
     }
 
     /** There may be thousands, and each takes a while to come from afar: the next ones are on their way already. */
@@ -126,8 +146,8 @@ public final class Chain {
         };
     }
 
-    /** Links that may have changes after one revision, up to another; of two that begin at one revision the merged one first. */
-    private List<Place> places(long revision, long until) {
+    /** Links that may have changes after a revision; of two that begin at one revision the merged one first. */
+    private List<Place> places(long revision) {
         NavigableSet<Long> numbers = numbers();
         NavigableSet<Long> many = merged.numbers(); // later: what was merged in between is in both, not in none
         Long first = numbers.headSet(revision, true).descendingSet().stream()
@@ -135,7 +155,6 @@ public final class Chain {
                 .reduce((_, earlier) -> earlier)
                 .orElse(null);
         return Stream.concat(from(merged, many, many.floor(revision)), from(journal, numbers, first))
-                .filter(place -> place.number() < until)
                 .sorted(Comparator.comparing(Place::number))
                 .toList();
     }
@@ -153,11 +172,17 @@ public final class Chain {
      * @param until the last revision that is wanted
      */
     public Changes after(long revision, long until) {
-        List<Place> places = places(revision, until);
+        // Markers first: the links of all that are listed exist by then.
+        NavigableSet<Long> marked = markers.numbers();
+        long recorded = marked.isEmpty() ? 0 : marked.last();
+        List<Place> places = places(revision);
         for (int i = 0; i < TRIES; i++) {
-            Found found = find(places, revision, until);
-            List<Place> now = found.whole ? places : places(revision, until);
-            if (now.equals(places)) {
+            Found found = find(places, revision, until, recorded);
+            if (found.damage().isEmpty()) {
+                return found;
+            }
+            List<Place> now = places(revision);
+            if (upTo(found.last(), now).equals(upTo(found.last(), places))) {
                 return found;
             }
             places = now; // links were merged while they were read
@@ -165,29 +190,64 @@ public final class Chain {
         throw damaged();
     }
 
-    private Found find(List<Place> places, long revision, long until) {
+    private static Set<Place> upTo(long revision, List<Place> places) {
+        Set<Place> found = new HashSet<>(places);
+        found.removeIf(place -> place.number() > revision);
+        return found;
+    }
+
+    /** @param recorded the highest marker; 0 without any */
+    private Found find(List<Place> places, long revision, long until, long recorded) {
         List<Part> parts = new ArrayList<>();
         Map<Long, Long> leases = new TreeMap<>();
         long last = revision;
-        boolean whole = true;
+        Instant received = null;
+        Place unreadable = null;
         int next = 0;
         for (Optional<Link> found : read(places)) {
             Place place = places.get(next++);
-            if (found.isEmpty()) {
-                whole = false;
-                continue;
-            }
-            Link link = found.get();
-            if (link.after() > last || last >= until) {
+            if (place.number() > last || last >= until) {
                 break;
             }
-            if (link.last() > last) {
+            unreadable = found.isEmpty() ? place : null;
+            if (found.isPresent() && found.get().last() > last) {
+                Link link = found.get();
                 parts.add(new Part(place, last));
                 leases.putAll(link.leases());
-                last = link.last();
+                last = Math.min(link.last(), until);
+                received = link.received(last);
             }
         }
-        return new Found(parts, Math.min(last, until), leases, whole);
+        last = Math.min(last, until);
+        return new Found(
+                parts, last, leases, received, last == until ? null : damage(places, last, unreadable, recorded));
+    }
+
+    /** Returns null if there is no sign of a revision after the last one that was read. */
+    private static @Nullable String damage(List<Place> places, long last, @Nullable Place unreadable, long recorded) {
+        long highest =
+                Math.max(recorded, places.isEmpty() ? 0 : places.getLast().number());
+        if (unreadable != null && (highest > last || highest == unreadable.number())) {
+            return "the changes after revision %d are damaged (%s)".formatted(last, cause(unreadable));
+        }
+        if (highest <= last) {
+            return null;
+        }
+        long end = places.stream()
+                .mapToLong(Place::number)
+                .filter(number -> number > last)
+                .findFirst()
+                .orElse(highest);
+        return "the changes of revisions %d to %d are missing".formatted(last + 1, end);
+    }
+
+    private static String cause(Place place) {
+        try {
+            place.journal().read(place.number());
+            return "their file changed while it was read";
+        } catch (RepositoryException e) {
+            return String.valueOf(e.getMessage());
+        }
     }
 
     /** @param after the revision until which earlier links have all changes */
@@ -199,14 +259,30 @@ public final class Chain {
         private final List<Part> parts;
         private final long last;
         private final Map<Long, Long> leases;
-        private final boolean whole;
+        private final @Nullable Instant received;
+        private final @Nullable String damage;
 
-        /** @param whole whether all links could be read */
-        Found(List<Part> parts, long last, Map<Long, Long> leases, boolean whole) {
+        Found(
+                List<Part> parts,
+                long last,
+                Map<Long, Long> leases,
+                @Nullable Instant received,
+                @Nullable String damage) {
             this.parts = parts;
             this.last = last;
             this.leases = leases;
-            this.whole = whole;
+            this.received = received;
+            this.damage = damage;
+        }
+
+        @Override
+        public Optional<Instant> lastReceived() {
+            return Optional.ofNullable(received);
+        }
+
+        @Override
+        public Optional<String> damage() {
+            return Optional.ofNullable(damage);
         }
 
         @Override
@@ -239,6 +315,7 @@ public final class Chain {
 
     /** Puts all links together but the last one, from which the chain goes on. Nobody else may do so at the same time. */
     public void merge() {
+        forgetBefore(Long.MAX_VALUE, markers, markers.numbers());
         NavigableSet<Long> numbers = numbers();
         if (numbers.size() < 3) {
             return;
@@ -278,7 +355,10 @@ public final class Chain {
     /** An earlier call may have been cut off before it deleted what it had merged, and somebody may have written it once more. */
     private boolean isMerged(Link link) {
         Long before = merged.numbers().floor(link.after());
-        return before != null && Link.read(merged.read(before)).last() >= link.last();
+        return before != null
+                && merged.read(List.of(before))
+                        .flatMap(Optional::stream)
+                        .anyMatch(bytes -> Link.read(bytes).last() >= link.last());
     }
 
     /** Deletes links that no snapshot from a revision on needs. */

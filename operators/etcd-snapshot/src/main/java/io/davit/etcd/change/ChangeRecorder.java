@@ -7,6 +7,7 @@ import io.davit.etcd.member.Member;
 import io.davit.etcd.member.Message;
 import io.davit.etcd.member.Watch;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -40,6 +41,7 @@ public final class ChangeRecorder implements AutoCloseable {
     private final Member member;
     private final Chain chain;
     private final long pause;
+    private final InstantSource clock;
     private final Watch watch;
     private final Map<Long, Long> known = new HashMap<>();
 
@@ -50,6 +52,9 @@ public final class ChangeRecorder implements AutoCloseable {
 
     /** Whether more changes of the revision {@code seen} may follow in the next fragment. */
     private boolean fragmented;
+
+    /** The revision of etcd when the watch started; 0 until its first response. Changes up to it were made at an unknown earlier time. */
+    private long backlog;
 
     private long since;
     private long heard = System.nanoTime();
@@ -62,11 +67,21 @@ public final class ChangeRecorder implements AutoCloseable {
 
     /** @param after the revision of a snapshot, or the end of the chain */
     public ChangeRecorder(Member member, Chain chain, long after) {
-        this(member, chain, after, PAUSE);
+        this(member, chain, after, InstantSource.system());
+    }
+
+    /** @param clock for the times of the changes */
+    public ChangeRecorder(Member member, Chain chain, long after, InstantSource clock) {
+        this(member, chain, after, PAUSE, clock);
     }
 
     /** @param pause after which changes are written that have come */
     ChangeRecorder(Member member, Chain chain, long after, Duration pause) {
+        this(member, chain, after, pause, InstantSource.system());
+    }
+
+    private ChangeRecorder(Member member, Chain chain, long after, Duration pause, InstantSource clock) {
+        this.clock = clock;
         this.member = member;
         this.chain = chain;
         this.pause = pause.toNanos();
@@ -106,7 +121,9 @@ public final class ChangeRecorder implements AutoCloseable {
         Optional<Message> answer = left > 0 ? watch.next(Duration.ofNanos(left)) : Optional.empty();
         if (answer.isPresent()) {
             heard = System.nanoTime();
-            refuseThePast(answer.get().message(1).number(3));
+            long revision = answer.get().message(1).number(3);
+            backlog = backlog == 0 ? revision : backlog;
+            refuseThePast(revision);
         } else if (System.nanoTime() - heard > SILENCE.toNanos()) {
             throw new EtcdException(
                     Reason.Unavailable, "etcd at %s does not answer any more".formatted(member.endpoint()));
@@ -163,8 +180,9 @@ public final class ChangeRecorder implements AutoCloseable {
         }
         ByteString whole = event.bytes(2);
         boolean deletion = event.number(1) == DELETE;
-        changes.add(
-                deletion ? Change.deleted(revision, place, keyValue.bytes(1)) : Change.written(revision, place, whole));
+        Change change =
+                deletion ? Change.deleted(revision, place, keyValue.bytes(1)) : Change.written(revision, place, whole);
+        changes.add(change.receivedAt(clock.instant(), revision > backlog));
         size += changes.getLast().size();
         if (size > MAX_LINK) {
             throw new EtcdException(

@@ -1,7 +1,9 @@
 package io.davit.etcd.change;
 
 import java.io.IOException;
+import java.time.Instant;
 import java.util.Map;
+import java.util.Optional;
 
 /** What happened after a snapshot, up to the revision that is wanted. */
 public interface Changes {
@@ -35,4 +37,14 @@ public interface Changes {
 
     /** Leases that keys were written with: for how many seconds each was granted. */
     Map<Long, Long> leases();
+
+    /** When the last change was received, if that was recorded. */
+    default Optional<Instant> lastReceived() {
+        return Optional.empty();
+    }
+
+    /** Describes why later changes that were wanted cannot be read; empty if nothing is lost. */
+    default Optional<String> damage() {
+        return Optional.empty();
+    }
 }

@@ -4,10 +4,13 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.davit.etcd.member.Message;
 import io.davit.snapshot.RevisionKey;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Some changes that follow each other without a gap.
@@ -34,11 +37,19 @@ record Link(long after, long last, List<Change> changes, Map<Long, Long> leases)
         return changes.stream().mapToInt(Change::size).sum();
     }
 
+    /** When a revision was received; null if that was not recorded. */
+    @Nullable
+    Instant received(long revision) {
+        return changes.reversed().stream()
+                .filter(change -> change.revision() == revision)
+                .findFirst()
+                .map(Change::received)
+                .orElse(null);
+    }
+
     byte[] bytes() {
         Message message = new Message().with(1, after).with(2, last);
-        changes.forEach(change -> message.with(
-                3,
-                new Message().with(1, ByteString.copyFrom(change.at().bytes())).with(2, change.keyValue())));
+        changes.forEach(change -> message.with(3, message(change)));
         leases.forEach(
                 (id, seconds) -> message.with(4, new Message().with(1, id).with(2, seconds)));
         return message.toByteArray();
@@ -51,10 +62,24 @@ record Link(long after, long last, List<Change> changes, Map<Long, Long> leases)
         return new Link(
                 message.number(1),
                 message.number(2),
-                message.messages(3).stream()
-                        .map(change ->
-                                new Change(RevisionKey.read(change.bytes(1).toByteArray()), change.bytes(2)))
-                        .toList(),
+                message.messages(3).stream().map(Link::change).toList(),
                 leases);
+    }
+
+    private static Message message(Change change) {
+        Instant received = change.received();
+        return new Message()
+                .with(1, ByteString.copyFrom(change.at().bytes()))
+                .with(2, change.keyValue())
+                .with(3, received == null ? 0 : ChronoUnit.NANOS.between(Instant.EPOCH, received))
+                .with(4, change.live() ? 1 : 0);
+    }
+
+    private static Change change(Message message) {
+        return new Change(
+                RevisionKey.read(message.bytes(1).toByteArray()),
+                message.bytes(2),
+                message.number(3) == 0 ? null : Instant.EPOCH.plusNanos(message.number(3)),
+                message.isTrue(4));
     }
 }

@@ -62,9 +62,16 @@ public final class SnapshotCopies {
             try (RunWriter run = repository.begin(id);
                     InputStream content = Files.newInputStream(file)) {
                 run.add(SNAPSHOT, content);
-                return run.commit(new SnapshotFacts(
-                                objectUid, member.endpoint(), status.version(), status.clusterId(), history, hashed)
-                        .toJson());
+                return LatestSnapshot.record(
+                        repository,
+                        run.commit(new SnapshotFacts(
+                                        objectUid,
+                                        member.endpoint(),
+                                        status.version(),
+                                        status.clusterId(),
+                                        history,
+                                        hashed)
+                                .toJson()));
             }
         }
     }
@@ -175,6 +182,7 @@ public final class SnapshotCopies {
      * Writes the data directory of one member.
      *
      * @param until the last revision that is wanted; empty for all that there is
+     * @throws EtcdException with the reason {@code Damaged} if wanted changes are lost
      */
     public Restored restore(
             Run run, Optional<Long> until, InitialCluster cluster, String member, long raise, Path directory)
@@ -182,6 +190,9 @@ public final class SnapshotCopies {
         RestoredMember.refuseUsed(directory);
         long first = SnapshotFacts.of(run).revision();
         Changes changes = chain(repository, run).after(first, until.orElse(Long.MAX_VALUE));
+        if (changes.damage().isPresent()) {
+            throw RecoveryPoint.damaged(changes.damage().get(), run, changes.last());
+        }
         try (ScratchDirectory folder = ScratchDirectory.in(scratch);
                 EtcdDatabase snapshot = open(run, folder.file(SNAPSHOT))) {
             long revision = Math.max(snapshot.revision(), changes.last());
@@ -215,7 +226,7 @@ public final class SnapshotCopies {
 
     /** The changes that lead on from a snapshot, and from others of the same history. */
     public static Chain chain(Repository repository, Run run) {
-        String name = run.id().series() + "/" + SnapshotFacts.of(run).history();
-        return new Chain(repository.journal(name), repository.journal(name + "/merged"));
+        return new Chain(
+                repository, run.id().series() + "/" + SnapshotFacts.of(run).history());
     }
 }

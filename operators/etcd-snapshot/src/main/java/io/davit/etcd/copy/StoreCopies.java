@@ -52,8 +52,10 @@ public final class StoreCopies {
             }
             try (InputStream saved = Files.newInputStream(file)) {
                 Hashed hashed = store.read(saved, folder.file("store"));
-                return run.commit(
-                        SnapshotFacts.ofStore(objectUid, id.name(), hashed).toJson());
+                return LatestSnapshot.record(
+                        repository,
+                        run.commit(SnapshotFacts.ofStore(objectUid, id.name(), hashed)
+                                .toJson()));
             }
         }
     }

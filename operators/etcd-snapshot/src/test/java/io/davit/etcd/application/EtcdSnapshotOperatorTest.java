@@ -171,7 +171,9 @@ class EtcdSnapshotOperatorTest {
                 .pollInterval(Duration.ofMillis(500))
                 .until(() -> {
                     etcd.run("put", "ship", "moved");
-                    return Files.exists(journals);
+                    // One file is the record of the snapshot.
+                    return Files.exists(journals)
+                            && new DirectoryPlace(journals).list("").size() > 1;
                 });
         cluster.delete(schedule);
     }

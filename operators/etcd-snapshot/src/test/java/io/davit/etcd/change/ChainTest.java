@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import io.davit.repository.DirectoryPlace;
 import io.davit.repository.Key;
+import io.davit.repository.Place;
 import io.davit.repository.Repository;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
@@ -31,7 +33,7 @@ class ChainTest {
     void open() {
         place = new DirectoryPlace(folder);
         Repository repository = Repository.open(place, Key.of(Key.random()), InstantSource.system());
-        chain = new Chain(repository.journal("shop/etcd"), repository.journal("shop/etcd/merged"));
+        chain = new Chain(repository, "shop/etcd");
         for (long after = 10; after < 10 + LINKS; after++) {
             assertThat(chain.add(link(after, after + 1))).isTrue();
         }
@@ -64,7 +66,7 @@ class ChainTest {
     void mergedLinksHaveTheSameChanges() throws IOException {
         chain.merge();
 
-        assertThat(files()).isEqualTo(2);
+        assertThat(files()).as("two links and a marker").isEqualTo(3);
         assertThat(revisions(10, Long.MAX_VALUE)).isEqualTo(range(11, 50));
         assertThat(revisions(23, 30)).isEqualTo(range(24, 30));
         assertThat(chain.after(10, Long.MAX_VALUE).leases()).hasSize(LINKS);
@@ -105,8 +107,47 @@ class ChainTest {
         }
         chain.merge();
 
-        assertThat(files()).isEqualTo(2);
+        assertThat(files()).as("two links and a marker").isEqualTo(3);
         assertThat(revisions(10, Long.MAX_VALUE)).isEqualTo(range(11, 50));
+    }
+
+    @Test
+    void namesTheRevisionsOfAMissingLink() {
+        place.delete(link(20));
+
+        assertThat(chain.after(10, Long.MAX_VALUE).last()).isEqualTo(20);
+        assertThat(chain.after(10, Long.MAX_VALUE).damage()).contains("the changes of revisions 21 to 21 are missing");
+        assertThat(chain.after(10, 20).damage()).isEmpty();
+        assertThat(chain.after(21, Long.MAX_VALUE).damage()).isEmpty();
+    }
+
+    @Test
+    void noticesThatTheLastLinkIsMissingAlsoWhenMerged() {
+        String last = link(49);
+        chain.merge();
+        place.delete(last);
+
+        assertThat(chain.after(10, Long.MAX_VALUE).damage()).contains("the changes of revisions 50 to 50 are missing");
+    }
+
+    @Test
+    void namesADamagedLinkOnlyIfItIsNeeded() {
+        String file = link(20);
+        place.delete(file);
+        place.create(file, new byte[100]);
+
+        assertThat(chain.after(10, Long.MAX_VALUE).damage().orElseThrow())
+                .contains("the changes after revision 20 are damaged", file);
+        assertThat(chain.after(21, Long.MAX_VALUE).damage()).isEmpty();
+    }
+
+    /** The file of the link after a revision, which is larger than the marker of that revision. */
+    private String link(long after) {
+        return place.list("journals/").stream()
+                .filter(file -> file.name().endsWith("%016x".formatted(after)))
+                .max(Comparator.comparing(Place.Stored::size))
+                .orElseThrow()
+                .name();
     }
 
     @Test
@@ -119,7 +160,7 @@ class ChainTest {
         chain.forgetBefore(55);
 
         assertThat(revisions(55, Long.MAX_VALUE)).isEqualTo(range(56, 60));
-        assertThat(files()).isEqualTo(2);
+        assertThat(files()).as("two links and a marker").isEqualTo(3);
         chain.delete();
         assertThat(files()).isZero();
     }

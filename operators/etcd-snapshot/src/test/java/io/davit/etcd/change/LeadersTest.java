@@ -82,7 +82,7 @@ class LeadersTest {
                 Member member = Member.at(etcd.url(), null);
                 Repository repository = Repository.open(
                         new DirectoryPlace(folder.resolve("copies")), Key.of(Key.random()), InstantSource.system())) {
-            Chain chain = new Chain(repository.journal(SERIES), repository.journal(SERIES + "/merged"));
+            Chain chain = new Chain(repository, SERIES);
             etcd.run("put", "last", "words");
             try (ChangeRecorder recorder = new ChangeRecorder(member, chain, 1, Duration.ofMinutes(1))) {
                 recorder.goOn(); // the watch is created

@@ -279,8 +279,12 @@ class SnapshotCopiesTest {
             follow(recorder, last);
         }
         assertThat(chain.after(start, Long.MAX_VALUE).last()).isEqualTo(last);
-        List<String> links =
-                place.list("journals/").stream().map(Place.Stored::name).toList();
+        List<String> links = place.list("journals/").stream()
+                .filter(file -> file.size() > 45) // markers are empty
+                .map(Place.Stored::name)
+                .filter(name -> name.endsWith("%016x".formatted(start)) || name.endsWith("%016x".formatted(middle)))
+                .sorted()
+                .toList();
         assertThat(links).hasSize(2);
 
         damage(links.getLast());

@@ -1,0 +1,228 @@
+package io.davit.etcd.copy;
+
+import io.davit.etcd.change.Change;
+import io.davit.etcd.change.Changes;
+import io.davit.etcd.member.EtcdException;
+import io.davit.etcd.member.EtcdException.Reason;
+import io.davit.repository.Repository;
+import io.davit.repository.RepositoryException;
+import io.davit.repository.Run;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Finds the state of one series that a user asks for. It never returns an earlier state in its place. */
+public final class RecoveryPoints {
+
+    private final Repository repository;
+    private final String series;
+    private final List<Run> runs;
+    private final Optional<LatestSnapshot> latest;
+
+    public RecoveryPoints(Repository repository, String series) {
+        this.repository = repository;
+        this.series = series;
+        this.latest = LatestSnapshot.read(repository, series);
+        this.runs = repository.runsWithUntested(series);
+    }
+
+    /**
+     * What can be restored from one snapshot.
+     *
+     * @param revision the last one
+     * @param time of the last revision, or of the snapshot if that is later or the only one known
+     * @param damage why later revisions cannot be restored
+     */
+    public record Range(long revision, Instant time, Optional<String> damage) {}
+
+    public Range range(Run run) {
+        Changes changes = changes(run, Long.MAX_VALUE);
+        return new Range(
+                changes.last(),
+                changes.lastReceived().filter(run.started()::isBefore).orElse(run.started()),
+                changes.damage().filter(_ -> !haveExpired(run, changes)));
+    }
+
+    /**
+     * Returns the state that the target stands for.
+     *
+     * @throws EtcdException if it cannot be restored; the message names the last revision that can
+     */
+    public RecoveryPoint find(RecoveryTarget target, Instant now) throws IOException {
+        Long revision = target.revision();
+        Instant time = revision == null ? target.time() : null;
+        if (time != null && time.isAfter(now)) {
+            throw new EtcdException(
+                    Reason.NoRevision, "%s is in the future: check its time zone, or omit the time".formatted(time));
+        }
+        Run run = runs.stream().filter(target::canStartFrom).findFirst().orElseThrow(() -> noSnapshot(target));
+        if (revision != null) {
+            return new RecoveryPoint(run, atRevision(run, revision));
+        }
+        Changes changes = changes(run, Long.MAX_VALUE);
+        long reached = time == null ? atEnd(run, changes) : atTime(run, changes, time);
+        if (target.snapshot() == null) {
+            rejectLostSnapshot(run, reached, target);
+        }
+        return new RecoveryPoint(run, reached);
+    }
+
+    private Changes changes(Run run, long until) {
+        return SnapshotCopies.chain(repository, run).after(SnapshotFacts.of(run).revision(), until);
+    }
+
+    private long atRevision(Run run, long revision) {
+        Changes changes = changes(run, revision);
+        if (changes.last() < revision) {
+            throw new EtcdException(
+                    Reason.NoRevision,
+                    "revision %d cannot be restored from %s: it has %d to %d"
+                            .formatted(revision, run.id(), SnapshotFacts.of(run).revision(), atEnd(run, changes)));
+        }
+        return revision;
+    }
+
+    private long atEnd(Run run, Changes changes) {
+        if (changes.damage().isPresent() && !haveExpired(run, changes)) {
+            throw RecoveryPoint.damaged(changes.damage().get(), run, changes.last());
+        }
+        return changes.last();
+    }
+
+    /** Retention deletes the changes before the second newest verified snapshot. */
+    private boolean haveExpired(Run run, Changes changes) {
+        SnapshotFacts facts = SnapshotFacts.of(run);
+        return changes.last() == facts.revision()
+                && runs.stream()
+                                .filter(Run::isVerified)
+                                .map(SnapshotFacts::of)
+                                .filter(other ->
+                                        other.history().equals(facts.history()) && other.revision() > facts.revision())
+                                .count()
+                        >= 2;
+    }
+
+    private long atTime(Run run, Changes changes, Instant time) throws IOException {
+        Cutoff cutoff = new Cutoff(SnapshotFacts.of(run).revision(), time);
+        changes.each(cutoff);
+        if (cutoff.passed && cutoff.exact) {
+            return cutoff.revision;
+        }
+        boolean unknown = cutoff.revision < changes.last()
+                || atEnd(run, changes)
+                        < lastSnapshotRevision(SnapshotFacts.of(run).history());
+        // The time that davit etcd list shows for a snapshot is rounded up to the second.
+        if (unknown && time.isAfter(cutoff.known(run).plusSeconds(1))) {
+            throw new EtcdException(
+                    Reason.NoRevision,
+                    "the state at %s cannot be restored: it was not recorded when the changes after revision %d (%s) were made. %s"
+                            .formatted(
+                                    time,
+                                    cutoff.revision,
+                                    cutoff.known(run),
+                                    RecoveryPoint.advice(run, cutoff.revision)));
+        }
+        return cutoff.revision;
+    }
+
+    private long lastSnapshotRevision(String history) {
+        return snapshots()
+                .filter(each -> each.history().equals(history))
+                .mapToLong(LatestSnapshot::revision)
+                .max()
+                .orElse(0);
+    }
+
+    /** Including the last one, even if it is gone. */
+    private Stream<LatestSnapshot> snapshots() {
+        return Stream.concat(latest.stream(), runs.stream().map(LatestSnapshot::of));
+    }
+
+    /** A later snapshot that cannot be used is no loss if the changes lead past it. */
+    private void rejectLostSnapshot(Run run, long reached, RecoveryTarget target) {
+        String history = SnapshotFacts.of(run).history();
+        Optional<String> damage = snapshots()
+                .filter(each -> each.started().isAfter(run.started()) && target.includes(each.started()))
+                .filter(each -> !each.history().equals(history) || each.revision() > reached)
+                .findFirst()
+                .map(this::describe)
+                .or(() -> latest.isPresent() ? Optional.empty() : unreadableManifest());
+        if (damage.isPresent()) {
+            throw RecoveryPoint.damaged(damage.get(), run, reached);
+        }
+    }
+
+    /** Without the record of the last snapshot, any that cannot be read may be the last. */
+    private Optional<String> unreadableManifest() {
+        List<RepositoryException> problems = repository.unreadableRuns(series);
+        int untested = runs.size() - repository.runs(series).size();
+        return problems.size() > untested
+                ? Optional.of("a snapshot that may be newer is damaged (%s)"
+                        .formatted(problems.getFirst().getMessage()))
+                : Optional.empty();
+    }
+
+    private String describe(LatestSnapshot snapshot) {
+        String state = runs.stream()
+                .filter(run -> run.id().name().equals(snapshot.name()))
+                .findFirst()
+                .map(run -> run.verification()
+                        .map(result -> "failed verification: " + result.message())
+                        .orElse("is not verified, or its verification is damaged or missing"))
+                .orElse("is damaged or missing");
+        return "snapshot %s of revision %d %s".formatted(snapshot.name(), snapshot.revision(), state);
+    }
+
+    private EtcdException noSnapshot(RecoveryTarget target) {
+        String cause = latest.filter(last -> runs.stream()
+                        .noneMatch(run -> run.isVerified() && run.id().name().equals(last.name())))
+                .map(this::describe)
+                .or(this::unreadableManifest)
+                .map(" (%s)"::formatted)
+                .orElse("");
+        return new EtcdException(
+                Reason.NoSnapshot,
+                "%s has no %s%s: see davit etcd list".formatted(Series.shown(series), target.describe(), cause));
+    }
+
+    /** Finds the last revision that is known to have been made by a time. */
+    private static final class Cutoff implements Changes.Reader {
+
+        private final Instant time;
+        private long revision;
+        private Instant received = Instant.MIN;
+
+        /** Whether a change was received after the time. */
+        private boolean passed;
+
+        /** Whether the change that follows the revision is known to have been made after the time. */
+        private boolean exact;
+
+        Cutoff(long revision, Instant time) {
+            this.revision = revision;
+            this.time = time;
+        }
+
+        @Override
+        public void read(Change change) {
+            Instant at = change.received();
+            if (passed || at == null || change.revision() <= revision) {
+                return;
+            }
+            if (at.isAfter(time)) {
+                passed = true;
+                exact = change.live() && change.revision() == revision + 1;
+            } else {
+                revision = change.revision();
+                received = at;
+            }
+        }
+
+        /** The last time at which etcd is known to have had the revision. */
+        Instant known(Run snapshot) {
+            return received.isAfter(snapshot.started()) ? received : snapshot.started();
+        }
+    }
+}

@@ -1,0 +1,270 @@
+package io.davit.etcd.change;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.protobuf.ByteString;
+import io.davit.etcd.copy.RecoveryPoint;
+import io.davit.etcd.copy.RecoveryPoints;
+import io.davit.etcd.copy.RecoveryTarget;
+import io.davit.etcd.copy.SnapshotCopies;
+import io.davit.etcd.copy.SnapshotFacts;
+import io.davit.etcd.datadir.InitialCluster;
+import io.davit.etcd.member.EtcdException;
+import io.davit.etcd.member.Member;
+import io.davit.repository.DirectoryPlace;
+import io.davit.repository.Key;
+import io.davit.repository.Repository;
+import io.davit.repository.RepositoryException;
+import io.davit.repository.Run;
+import io.davit.repository.RunId;
+import io.davit.snapshot.EtcdDatabase;
+import io.davit.storage.Archive;
+import io.davit.storage.etcd.EtcdServer;
+import io.davit.storage.etcd.NeedsEtcd;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A restore returns the state that was asked for, or fails and says why. */
+@NeedsEtcd
+class RecoveryTest {
+
+    private static final String SERIES = "shop/etcd/main";
+    private static final RecoveryTarget LATEST = new RecoveryTarget(null, null, null);
+    private static final Pattern INTACT = Pattern.compile("last intact revision is (\\d+)\\..* name snapshot (\\S+)");
+    private static final long SEED = Long.getLong("davit.etcd.seed", 1);
+
+    private final Random random = new Random(SEED);
+    private final Key key = Key.of(Key.random());
+
+    @TempDir
+    private Path folder;
+
+    private EtcdServer etcd;
+    private Member member;
+    private Repository repository;
+
+    @BeforeEach
+    void start() throws Exception {
+        etcd = EtcdServer.start(folder);
+        member = Member.at(etcd.url(), null);
+        repository = Repository.open(new DirectoryPlace(folder.resolve("copies")), key, InstantSource.system());
+    }
+
+    @AfterEach
+    void stop() {
+        repository.close();
+        member.close();
+        etcd.close();
+    }
+
+    private SnapshotCopies copies(Repository of) {
+        return new SnapshotCopies(of, folder.resolve("scratch"), InstantSource.system());
+    }
+
+    private Run take(String name) throws IOException {
+        Run run = copies(repository).take(member, new RunId(SERIES, name), name, _ -> {});
+        repository.add(run.id(), copies(repository).prove(run));
+        return run;
+    }
+
+    private ChangeRecorder recorder(Run run) throws InterruptedException {
+        Chain chain = SnapshotCopies.chain(repository, run);
+        ChangeRecorder recorder = new ChangeRecorder(
+                member, chain, chain.end().orElse(SnapshotFacts.of(run).revision()), Duration.ofMillis(200));
+        recorder.goOn(); // the watch is created
+        return recorder;
+    }
+
+    private long put() throws Exception {
+        etcd.run("put", "key" + random.nextInt(4), "value " + random.nextLong());
+        return member.status().revision();
+    }
+
+    private long record(ChangeRecorder recorder) throws Exception {
+        long revision = put();
+        while (recorder.written() < revision) {
+            recorder.goOn();
+        }
+        return revision;
+    }
+
+    /** @param keys all entries of etcd's database */
+    private record State(long revision, List<ByteString> keys) {}
+
+    /** Opens the repository anew, as the command does. */
+    private State restore(RecoveryTarget target) throws IOException {
+        Path data = Files.createTempDirectory(folder, "restored");
+        try (Repository found =
+                Repository.openExisting(new DirectoryPlace(folder.resolve("copies")), key, InstantSource.system())) {
+            RecoveryPoint point = new RecoveryPoints(found, SERIES).find(target, Instant.now());
+            InitialCluster cluster = InitialCluster.of("m1=http://127.0.0.1:2380", "restored");
+            copies(found).restore(point.run(), Optional.of(point.revision()), cluster, "m1", 1000, data);
+            return state(data.resolve("member/snap/db"), point.revision());
+        } finally {
+            Archive.delete(data);
+        }
+    }
+
+    private static State state(Path file, long revision) throws IOException {
+        List<ByteString> keys = new ArrayList<>();
+        try (EtcdDatabase database = EtcdDatabase.open(file)) {
+            database.each("key", (at, value) -> keys.add(ByteString.copyFrom(at).concat(ByteString.copyFrom(value))));
+        }
+        return new State(revision, keys);
+    }
+
+    @ParameterizedTest(name = "with changes: {0}")
+    @ValueSource(booleans = {true, false})
+    void isExactOrNamesTheDamageWhicheverFileIsDamagedOrRemoved(boolean withChanges) throws Exception {
+        put();
+        Run first = take("first");
+        if (withChanges) {
+            try (ChangeRecorder recorder = recorder(first)) {
+                record(recorder);
+                take("second");
+                record(recorder);
+                record(recorder);
+                SnapshotCopies.chain(repository, first).merge();
+                record(recorder);
+                record(recorder);
+            }
+        } else {
+            put();
+            take("second");
+        }
+        State expected = state(etcd.save("expected.db"), member.status().revision());
+        assertThat(restore(LATEST)).isEqualTo(expected);
+
+        int explicit = 0;
+        for (Path file : files()) {
+            byte[] content = Files.readAllBytes(file);
+            byte[] flipped = content.clone();
+            flipped[random.nextInt(flipped.length)] ^= (byte) (1 << random.nextInt(8));
+            byte[] truncated = Arrays.copyOf(content, random.nextInt(content.length));
+            Files.delete(file);
+            explicit += check(expected, "removed " + file);
+            for (byte[] damaged : List.of(flipped, truncated)) {
+                Files.write(file, damaged);
+                explicit += check(expected, "%d bytes of damaged %s".formatted(damaged.length, file));
+            }
+            Files.write(file, content);
+        }
+        assertThat(explicit).as("failures that offered an earlier revision").isGreaterThanOrEqualTo(6);
+    }
+
+    private List<Path> files() throws IOException {
+        try (Stream<Path> files = Files.walk(folder.resolve("copies"))) {
+            return files.filter(
+                            file -> Files.isRegularFile(file) && file.toFile().length() > 0)
+                    .sorted()
+                    .toList();
+        }
+    }
+
+    /** Returns 1 if the restore failed and offered an earlier revision, which must then be exact. */
+    private int check(State expected, String damage) throws IOException {
+        String description = "seed %d, %s".formatted(SEED, damage);
+        try {
+            assertThat(restore(LATEST)).as(description).isEqualTo(expected);
+            return 0;
+        } catch (RepositoryException e) {
+            assertThat(e.getMessage())
+                    .as(description)
+                    .contains(folder.resolve("copies").toString());
+            return 0;
+        } catch (EtcdException e) {
+            assertThat(e.getMessage()).as(description).containsAnyOf("damaged", "missing");
+            Matcher offer = INTACT.matcher(String.valueOf(e.getMessage()));
+            assertThat(offer.find()).as("%s: %s", description, e.getMessage()).isTrue();
+            long intact = Long.parseLong(offer.group(1));
+            // Each revision after the first has one entry.
+            assertThat(restore(new RecoveryTarget(offer.group(2), intact, null)).keys())
+                    .as(description)
+                    .isEqualTo(expected.keys().subList(0, (int) intact - 1));
+            return 1;
+        }
+    }
+
+    private long revisionAt(Instant time) throws IOException {
+        return restore(new RecoveryTarget(null, null, time)).revision();
+    }
+
+    @Test
+    void restoresNoChangeThatWasMadeAfterTheTime() throws Exception {
+        Instant before = Instant.now();
+        Run first = take("first");
+        List<Instant> times = new ArrayList<>();
+        try (ChangeRecorder recorder = recorder(first)) {
+            for (int i = 0; i < 4; i++) {
+                times.add(Instant.now());
+                record(recorder);
+                if (i == 2) {
+                    take("second");
+                }
+            }
+        }
+        SnapshotCopies.chain(repository, first).merge();
+
+        for (int i = 0; i < times.size(); i++) {
+            assertThat(revisionAt(times.get(i))).isEqualTo(i + 1);
+        }
+        assertThat(revisionAt(Instant.now())).isEqualTo(5);
+        assertThat(new RecoveryPoints(repository, SERIES).range(first).time())
+                .isBetween(times.getLast(), Instant.now());
+        assertThatThrownBy(() -> revisionAt(before)).hasMessageContaining("no verified snapshot at or before");
+        assertThatThrownBy(() -> revisionAt(Instant.now().plusSeconds(3600))).hasMessageContaining("in the future");
+    }
+
+    @Test
+    void rejectsATimeAtWhichNothingWasRecording() throws Exception {
+        Run first = take("first");
+        long revision = put();
+        Instant later = Instant.now().plusSeconds(3600);
+        try (ChangeRecorder late =
+                new ChangeRecorder(member, SnapshotCopies.chain(repository, first), 1, InstantSource.fixed(later))) {
+            while (late.written() < revision) {
+                late.goOn();
+            }
+        }
+        RecoveryPoints points = new RecoveryPoints(repository, SERIES);
+
+        assertThatThrownBy(() -> points.find(new RecoveryTarget(null, null, later.minusSeconds(60)), later))
+                .hasMessageContaining("not recorded when the changes after revision 1");
+        assertThat(points.find(new RecoveryTarget(null, null, later), later).revision())
+                .isEqualTo(revision);
+    }
+
+    @Test
+    void restoresANamedSnapshotWhoseChangesHaveExpired() throws Exception {
+        Run first = take("first");
+        try (ChangeRecorder recorder = recorder(first)) {
+            record(recorder);
+            take("second");
+            record(recorder);
+            take("third");
+        }
+        SnapshotCopies.chain(repository, first).forgetBefore(2);
+
+        assertThat(restore(new RecoveryTarget("first", null, null)).revision()).isEqualTo(1);
+        assertThat(restore(new RecoveryTarget("second", null, null)).revision()).isEqualTo(3);
+    }
+}
