@@ -45,7 +45,7 @@ spec:
                     minItems: 1
                     type: array
                   secretRef:
-                    description: A Secret with ca.crt, tls.crt and tls.key, for etcd with TLS.
+                    description: A Secret with ca.crt, tls.crt and tls.key for TLS, and with username and password if etcd has authentication enabled.
                     properties:
                       name:
                         type: string
@@ -107,6 +107,10 @@ spec:
                 description: Leaves out what was changed after this revision of etcd.
                 format: int64
                 type: integer
+              toTime:
+                description: 'Omits the changes that were made after this time, such as 2026-03-01T12:00:00Z.'
+                format: date-time
+                type: string
             type: object
             x-kubernetes-validations:
             - message: name a schedule or a snapshot to restore a lost cluster, or in etcd a cluster that has lost one member
@@ -115,6 +119,8 @@ spec:
               rule: 'has(self.etcd) ? size(self.members) == 1 : self.members.all(m, has(m.claimName))'
             - message: give each member a name of its own
               rule: 'self.members.all(m, self.members.exists_one(n, n.name == m.name))'
+            - message: set toRevision or toTime, not both
+              rule: '!has(self.toRevision) || !has(self.toTime)'
           status:
             properties:
               completionTime:

@@ -46,7 +46,7 @@ spec:
                     minItems: 1
                     type: array
                   secretRef:
-                    description: A Secret with ca.crt, tls.crt and tls.key, for etcd with TLS.
+                    description: A Secret with ca.crt, tls.crt and tls.key for TLS, and with username and password if etcd has authentication enabled.
                     properties:
                       name:
                         type: string

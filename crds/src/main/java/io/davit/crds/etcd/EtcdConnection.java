@@ -14,5 +14,7 @@ public record EtcdConnection(
                 + " A snapshot is taken from one of them: the first that answers.")
         List<@NotBlank String> endpoints,
 
-        @JsonPropertyDescription("A Secret with ca.crt, tls.crt and tls.key, for etcd with TLS.") @Nullable
+        @JsonPropertyDescription("A Secret with ca.crt, tls.crt and tls.key for TLS,"
+                + " and with username and password if etcd has authentication enabled.")
+        @Nullable
         LocalObjectReference secretRef) {}

@@ -19,8 +19,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brings back members of an etcd cluster: all of them from a snapshot, or a lost one while the others go on. It happens once; another EtcdRestore does it
- * again.
+ * Brings back members of an etcd cluster: all of them from a snapshot, or a lost one while the others go on. It runs once, even if it is deleted and
+ * created again; one with another name or spec runs anew.
  */
 @Group("davit.io")
 @Version("v1")
@@ -37,6 +37,9 @@ public class EtcdRestore extends CustomResource<EtcdRestore.Spec, EtcdRestore.St
     @ValidationRule(
             value = "self.members.all(m, self.members.exists_one(n, n.name == m.name))",
             message = "give each member a name of its own")
+    @ValidationRule(
+            value = "!has(self.toRevision) || !has(self.toTime)",
+            message = "set toRevision or toTime, not both")
     public record Spec(
             @PrinterColumn
             @JsonPropertyDescription(
@@ -70,7 +73,25 @@ public class EtcdRestore extends CustomResource<EtcdRestore.Spec, EtcdRestore.St
             @Default("docker.io/library/busybox:1.37")
             @JsonPropertyDescription(
                     "The image of the pods that write into the claims. It has the commands sh and sleep.")
-            String image) {}
+            String image,
+
+            @JsonPropertyDescription("Omits the changes that were made after this time, such as 2026-03-01T12:00:00Z.")
+            @Nullable
+            Instant toTime) {
+
+        /** One without a point in time. */
+        public Spec(
+                @Nullable String schedule,
+                @Nullable String snapshot,
+                @Nullable Long toRevision,
+                @Nullable LocalObjectReference locationRef,
+                @Nullable EtcdConnection etcd,
+                List<Member> members,
+                boolean overwrite,
+                String image) {
+            this(schedule, snapshot, toRevision, locationRef, etcd, members, overwrite, image, null);
+        }
+    }
 
     public record Member(
             @NotBlank @Size(max = 253) @JsonPropertyDescription("As etcd's --name.")

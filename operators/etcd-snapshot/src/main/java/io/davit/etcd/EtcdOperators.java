@@ -67,6 +67,7 @@ public record EtcdOperators(
                 new EtcdRestores(
                         new Rebuilding(client, locations, scratch, turn, clock),
                         new Replacing(client, clusters),
+                        new RestoreHistory(locations, json),
                         clock),
                 new LocationStatusController(locations));
     }

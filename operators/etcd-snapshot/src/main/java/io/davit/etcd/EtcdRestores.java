@@ -16,6 +16,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -25,11 +26,13 @@ public final class EtcdRestores {
 
     private final Rebuilding rebuilding;
     private final Replacing replacing;
+    private final RestoreHistory history;
     private final InstantSource clock;
     private final Instant began;
     private final Restarts restarts = new Restarts();
 
-    EtcdRestores(Rebuilding rebuilding, Replacing replacing, InstantSource clock) {
+    EtcdRestores(Rebuilding rebuilding, Replacing replacing, RestoreHistory history, InstantSource clock) {
+        this.history = history;
         this.rebuilding = rebuilding;
         this.replacing = replacing;
         this.clock = clock;
@@ -40,9 +43,16 @@ public final class EtcdRestores {
     EtcdRestore.Status restore(EtcdRestore restore, Progress<EtcdRestore.Status> progress) {
         EtcdRestore.Status before = restore.getStatus();
         if (before != null && (before.completionTime() != null || before.failure() != null)) {
+            // An earlier release or an unavailable location may have left no record. A spec that was corrected after a
+            // failure has not run.
+            if (before.failure() == null || Objects.equals(restore.getMetadata().getGeneration(), 1L)) {
+                history.record(restore, before);
+            }
             return before;
         }
-        return restore.getSpec().etcd() == null ? rebuilt(restore, progress) : replaced(restore);
+        EtcdRestore.Status result = restore.getSpec().etcd() == null ? rebuilt(restore, progress) : replaced(restore);
+        history.record(restore, result);
+        return result;
     }
 
     private EtcdRestore.Status rebuilt(EtcdRestore restore, Progress<EtcdRestore.Status> progress) {
@@ -57,6 +67,10 @@ public final class EtcdRestores {
                     if (count >= Restarts.LIMIT) {
                         throw Restarts.exceeded(count, step);
                     }
+                    Optional<EtcdRestore.Status> earlier = history.find(restore, now());
+                    if (earlier.isPresent()) {
+                        return earlier.get();
+                    }
                     return completed(
                             rebuilding.rebuild(restore, status -> progress.report(status.withRestarts(count))));
                 },
@@ -68,6 +82,10 @@ public final class EtcdRestores {
     /** It waits for whoever starts the new member, however long that takes. */
     private EtcdRestore.Status replaced(EtcdRestore restore) {
         try {
+            Optional<EtcdRestore.Status> earlier = history.find(restore, now());
+            if (earlier.isPresent()) {
+                return earlier.get();
+            }
             String name = restore.getSpec().members().getFirst().name();
             return completed(new EtcdRestore.Status(replacing.replace(restore), null, null, List.of(name), null, null));
         } catch (Waiting e) {

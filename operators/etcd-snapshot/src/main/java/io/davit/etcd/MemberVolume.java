@@ -24,11 +24,13 @@ import java.util.stream.Stream;
  * The volume of a member that runs in a pod. Data are written into it by a pod of our own.
  *
  * <p>A mark beside them names the EtcdRestore that they are from: if that is cut off it writes them anew, and another one does not.
+ * Further marks stay when the member is done, so that an EtcdRestore that has lost its status does not overwrite it again.
  */
 final class MemberVolume implements AutoCloseable {
 
     private static final Duration PATIENCE = Duration.ofMinutes(5);
     private static final String MARK = ".davit-restore-";
+    private static final String DONE = ".davit-restored-";
 
     /** Etcd may run as another user, whom the volume then belongs to. Nobody else shall read the data: they have every Secret. */
     private static final String FINISH = """
@@ -43,13 +45,17 @@ final class MemberVolume implements AutoCloseable {
     private final String directory;
     private final String claim;
     private final String mark;
+    private final String done;
+    private final String uid;
 
-    private MemberVolume(KubernetesClient client, OwnPod pod, String directory, String claim, String mark) {
+    private MemberVolume(KubernetesClient client, OwnPod pod, String directory, String claim, EtcdRestore restore) {
         this.client = client;
         this.pod = pod;
         this.directory = directory;
         this.claim = claim;
-        this.mark = mark;
+        this.uid = restore.getMetadata().getUid();
+        this.mark = MARK + uid;
+        this.done = DONE + RestoreHistory.fingerprint(restore);
     }
 
     /**
@@ -71,8 +77,7 @@ final class MemberVolume implements AutoCloseable {
         });
         OwnPod pod = pods.start(OwnPods.withVolume(namespace, restore.getSpec().image(), claim, false, null), PATIENCE);
         String directory = OwnPods.FILES + (member.directory() == null ? "" : "/" + member.directory());
-        MemberVolume volume = new MemberVolume(
-                client, pod, directory, claim, MARK + restore.getMetadata().getUid());
+        MemberVolume volume = new MemberVolume(client, pod, directory, claim, restore);
         try {
             volume.prepare(restore.getSpec().overwrite());
             return volume;
@@ -90,6 +95,33 @@ final class MemberVolume implements AutoCloseable {
                     "claim %s has the data of a member in %s: move them away, take another claim, or set spec.overwrite"
                             .formatted(claim, directory));
         }
+    }
+
+    /** Whether this very EtcdRestore has finished the member. */
+    boolean isRestored(long revision) throws IOException {
+        return exists(done(revision));
+    }
+
+    /** @throws EtcdException with the reason {@code AlreadyRestored} if an EtcdRestore with this name and spec has finished the member */
+    void rejectRepetition() throws IOException {
+        if (exists(done)) {
+            throw new EtcdException(
+                    Reason.AlreadyRestored,
+                    "an EtcdRestore with this name and spec has already restored PVC %s; %s"
+                            .formatted(claim, RestoreHistory.ADVICE));
+        }
+    }
+
+    void markRestored(long revision) throws IOException {
+        run("touch " + done(revision) + " && touch " + done + " && sync");
+    }
+
+    private String done(long revision) {
+        return done + "-" + uid + "-" + revision;
+    }
+
+    private boolean exists(String file) throws IOException {
+        return !run("if [ -e " + file + " ]; then echo found; fi").isBlank();
     }
 
     /** Leaves nothing of what the member had. */

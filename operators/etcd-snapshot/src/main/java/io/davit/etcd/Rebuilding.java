@@ -2,15 +2,15 @@ package io.davit.etcd;
 
 import io.davit.copies.location.Locations;
 import io.davit.crds.etcd.EtcdRestore;
+import io.davit.etcd.copy.RecoveryPoint;
+import io.davit.etcd.copy.RecoveryPoints;
+import io.davit.etcd.copy.RecoveryTarget;
 import io.davit.etcd.copy.Series;
 import io.davit.etcd.copy.SnapshotCopies;
-import io.davit.etcd.copy.SnapshotFacts;
 import io.davit.etcd.datadir.InitialCluster;
 import io.davit.etcd.datadir.RestoredMember;
 import io.davit.etcd.member.EtcdException;
-import io.davit.etcd.member.EtcdException.Reason;
 import io.davit.repository.Repository;
-import io.davit.repository.Run;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -51,42 +51,49 @@ final class Rebuilding {
         EtcdRestore.Status before = restore.getStatus();
         InitialCluster cluster = cluster(restore);
         try (Repository repository = locations.open(restore.getMetadata().getNamespace(), spec.locationRef())) {
-            Run run = run(repository, restore);
+            RecoveryPoint point = point(repository, restore);
             SnapshotCopies copies = new SnapshotCopies(repository, scratch, clock);
             List<String> done = new ArrayList<>(members(before));
-            Optional<Long> revision = Optional.ofNullable(before == null ? null : before.revision())
-                    .or(() -> Optional.ofNullable(spec.toRevision()));
             for (EtcdRestore.Member member : spec.members()) {
                 if (!done.contains(member.name())) {
-                    progress.accept(status("restores member " + member.name(), run, revision, done));
-                    revision = Optional.of(restore(restore, member, run, revision, cluster, copies));
+                    progress.accept(status("restores member " + member.name(), point, done));
+                    restore(restore, member, point, cluster, copies);
                     done.add(member.name());
                 }
             }
-            return status("restored: start etcd, then the API servers", run, revision, done);
+            return status("restored: start etcd, then the API servers", point, done);
         } catch (EtcdException e) {
             throw Taking.translated(e);
         }
     }
 
-    private long restore(
+    private void restore(
             EtcdRestore restore,
             EtcdRestore.Member member,
-            Run run,
-            Optional<Long> until,
+            RecoveryPoint point,
             InitialCluster cluster,
             SnapshotCopies copies)
             throws IOException, InterruptedException {
         // It is refused before anything large is read.
         try (MemberVolume volume = MemberVolume.open(client, restore, member)) {
+            if (volume.isRestored(point.revision())) {
+                return;
+            }
+            volume.rejectRepetition();
             // Nobody merges the changes meanwhile.
             turn.acquire();
             try {
-                return copies.restore(run, until, cluster, member.name(), RestoredMember.USUAL_RAISE, volume::write)
-                        .revision();
+                copies.restore(
+                        point.run(),
+                        Optional.of(point.revision()),
+                        cluster,
+                        member.name(),
+                        RestoredMember.USUAL_RAISE,
+                        volume::write);
             } finally {
                 turn.release();
             }
+            volume.markRestored(point.revision());
         }
     }
 
@@ -107,33 +114,28 @@ final class Rebuilding {
         }
     }
 
-    private static Run run(Repository repository, EtcdRestore restore) {
+    /** What the status names, if the work has started: all members must get the same. */
+    private RecoveryPoint point(Repository repository, EtcdRestore restore) throws IOException, InterruptedException {
         EtcdRestore.Spec spec = restore.getSpec();
         EtcdRestore.Status before = restore.getStatus();
-        String named = before != null && before.snapshot() != null ? before.snapshot() : spec.snapshot();
+        RecoveryTarget target = new RecoveryTarget(
+                before != null && before.snapshot() != null ? before.snapshot() : spec.snapshot(),
+                before != null && before.revision() != null ? before.revision() : spec.toRevision(),
+                spec.toTime());
         String namespace = restore.getMetadata().getNamespace();
         String series = spec.schedule() == null
                 ? Series.alone(namespace, Objects.requireNonNull(spec.snapshot()))
                 : Series.ofSchedule(namespace, spec.schedule());
-        return repository.runs(series).stream()
-                .filter(run ->
-                        named == null ? run.isVerified() : run.id().name().equals(named))
-                .filter(run ->
-                        spec.toRevision() == null || SnapshotFacts.of(run).revision() <= spec.toRevision())
-                .findFirst()
-                .orElseThrow(() -> new EtcdException(
-                        Reason.NoSnapshot,
-                        "the location has no %s of %s%s: see davit etcd list"
-                                .formatted(
-                                        named == null ? "verified snapshot" : "snapshot " + named,
-                                        Series.shown(series),
-                                        spec.toRevision() == null
-                                                ? ""
-                                                : " at or before revision " + spec.toRevision())));
+        turn.acquire();
+        try {
+            return new RecoveryPoints(repository, series).find(target, clock.instant());
+        } finally {
+            turn.release();
+        }
     }
 
-    private static EtcdRestore.Status status(String progress, Run run, Optional<Long> revision, List<String> members) {
+    private static EtcdRestore.Status status(String progress, RecoveryPoint point, List<String> members) {
         return new EtcdRestore.Status(
-                progress, run.id().name(), revision.orElse(null), List.copyOf(members), null, null);
+                progress, point.run().id().name(), point.revision(), List.copyOf(members), null, null);
     }
 }

@@ -58,8 +58,13 @@ final class Replacing {
                 old.ifPresent(others::remove);
             } else {
                 try (MemberVolume volume = MemberVolume.open(client, restore, wanted)) {
+                    // Only a retry of the step below may clear it again.
+                    if (old.isPresent() || !volume.isRestored(0)) {
+                        volume.rejectRepetition();
+                    }
                     old.ifPresent(others::remove);
                     volume.clear();
+                    volume.markRestored(0);
                 }
             }
             throw others.addLearner(wanted.peerURLs()) ? notStarted(wanted) : otherLearner();

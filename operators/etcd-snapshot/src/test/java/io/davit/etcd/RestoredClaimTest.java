@@ -11,6 +11,7 @@ import io.davit.copies.location.Locations;
 import io.davit.crds.etcd.EtcdRestore;
 import io.davit.etcd.copy.Series;
 import io.davit.etcd.copy.SnapshotCopies;
+import io.davit.etcd.member.EtcdException;
 import io.davit.etcd.member.Member;
 import io.davit.operator.Waiting;
 import io.davit.operator.runtime.api.ApiClient;
@@ -31,6 +32,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -53,6 +55,9 @@ class RestoredClaimTest {
     private static final String CLAIM = "data-etcd-0";
     private static final EtcdRestore.Member MEMBER =
             new EtcdRestore.Member("etcd-0", List.of("http://127.0.0.1:2380"), CLAIM, null);
+
+    private static final EtcdRestore.Member OTHER =
+            new EtcdRestore.Member("etcd-1", List.of("http://127.0.0.1:2380"), CLAIM, "other");
 
     @TempDir
     private Path folder;
@@ -98,6 +103,44 @@ class RestoredClaimTest {
             cluster.delete(etcd);
             cluster.awaitGone(etcd);
         }
+    }
+
+    @Test
+    void theVolumeRemembersARestoreWithoutItsLocation(TestCluster cluster, KubernetesClient client) throws Exception {
+        EtcdRestore restore = restore(cluster);
+        restore.getMetadata().setName("remembered");
+        try (MemberVolume volume = MemberVolume.open(client, restore, OTHER)) {
+            volume.rejectRepetition();
+            volume.markRestored(7);
+            assertThat(volume.isRestored(7)).isTrue();
+            assertThat(volume.isRestored(8)).isFalse();
+        }
+        restore.getMetadata().setUid("created-again");
+        try (MemberVolume volume = MemberVolume.open(client, restore, OTHER)) {
+            assertThat(volume.isRestored(7)).isFalse();
+            assertThatThrownBy(volume::rejectRepetition)
+                    .isInstanceOf(EtcdException.class)
+                    .hasMessageContaining("has already restored PVC " + CLAIM);
+        }
+    }
+
+    @Test
+    void aRestoreWhoseEtcdLostItsStatusGetsItBack(TestCluster cluster, KubernetesClient client) throws Exception {
+        OperatorClock clock = new OperatorClock(Clock.systemUTC());
+        KubernetesJson json = new KubernetesJson();
+        ApiClient api = new ApiClient(client, json, Duration.ofSeconds(30));
+        Home home = new Home(folder.resolve("backups"), folder.resolve("key"));
+        RestoreHistory history = new RestoreHistory(
+                new Locations(
+                        api, new EventRecorder(api, clock), home, cluster.namespace(), DirectoryPlace::new, clock),
+                json);
+        EtcdRestore.Status completed =
+                new EtcdRestore.Status("restored", "last", 7L, List.of("etcd-0"), Instant.EPOCH, null);
+        assertThat(history.find(restore(cluster), clock.instant())).isEmpty();
+
+        history.record(restore(cluster), completed);
+
+        assertThat(history.find(restore(cluster), clock.instant())).contains(completed);
     }
 
     @Test

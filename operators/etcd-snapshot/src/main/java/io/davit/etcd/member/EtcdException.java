@@ -23,7 +23,7 @@ public final class EtcdException extends RuntimeException {
         Corrupt(true),
         /** A database has reached its quota. */
         NoSpace(true),
-        /** The certificates do not allow it. */
+        /** The certificate or the user does not allow it. */
         Denied(false),
         /** Etcd does not do what it was asked for. */
         Refused(false),
@@ -43,6 +43,8 @@ public final class EtcdException extends RuntimeException {
         NoRevision(false),
         /** The directory has a member's data already. */
         NotEmpty(false),
+        /** An EtcdRestore would run for the second time. */
+        AlreadyRestored(false),
         NoCertificates(false),
         InvalidCertificate(false),
         InvalidCluster(false),

@@ -7,6 +7,7 @@ import io.davit.copies.command.OwnPod;
 import io.davit.copies.command.OwnPods;
 import io.davit.copies.command.Pods;
 import io.davit.copies.command.RunningCommand;
+import io.davit.crds.etcd.EtcdMaintenance;
 import io.davit.crds.etcd.EtcdRestore;
 import io.davit.crds.etcd.EtcdSnapshot;
 import io.davit.etcd.member.EtcdException;
@@ -25,6 +26,7 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -109,7 +111,56 @@ class EtcdRestoreTest {
 
         EtcdRestore over = cluster.apply(restore("over", members));
         assertThat(cluster.awaitReason(over, "NotEmpty").getMessage()).contains("spec.overwrite");
-        cluster.awaitReady(cluster.apply(restore("forced", "overwrite: true, " + members)));
+        String forced = restore("forced", "overwrite: true, " + members);
+        EtcdRestore first = cluster.awaitReady(cluster.apply(forced));
+
+        cluster.delete(first);
+        cluster.awaitGone(first);
+        assertThat(cluster.awaitReason(cluster.apply(forced), "AlreadyRestored").getMessage())
+                .contains("completed at " + first.getStatus().completionTime(), "another name");
+    }
+
+    @Test
+    void aFailedRestoreThatIsCreatedAgainDoesNotRunUnlessItsSpecDiffers(TestCluster cluster) {
+        String members = ", overwrite: true, members: [{name: a, peerURLs: ['http://a:2380'], claimName: a}]";
+        List<String> messages = new ArrayList<>();
+        for (String source :
+                List.of("schedule: gone", "schedule: gone", "schedule: gone, toTime: '2020-01-01T01:00:00+01:00'")) {
+            EtcdRestore restore = cluster.apply(restore("last-year", source + members));
+            messages.add(cluster.awaitReason(restore, "NoSnapshot").getMessage());
+            cluster.delete(restore);
+            cluster.awaitGone(restore);
+        }
+
+        assertThat(messages.get(0)).doesNotContain("another name");
+        assertThat(messages.get(1)).contains("with this name and spec failed at", "another name");
+        assertThat(messages.get(2))
+                .contains("at or before 2020-01-01T00:00:00Z")
+                .doesNotContain("another name");
+    }
+
+    @Test
+    void takesTheUserAndPasswordFromASecret(TestCluster cluster) throws Exception {
+        try (EtcdServer etcd = EtcdServer.start(Files.createDirectory(folder.resolve("guarded")), "--bcrypt-cost=4")) {
+            etcd.run("user", "add", "root:sesame");
+            etcd.run("auth", "enable");
+            String secret =
+                    "apiVersion: v1\nkind: Secret\nmetadata: {name: %s}\nstringData: {username: root, password: %s}";
+            cluster.apply(secret.formatted("right", "\"sesame\\n\""));
+            cluster.apply(secret.formatted("wrong", "guessed"));
+            String object = """
+                    apiVersion: davit.io/v1
+                    kind: %1$s
+                    metadata: {name: %2$s}
+                    spec: {etcd: {endpoints: ['%3$s'], secretRef: {name: %2$s}}}
+                    """;
+
+            cluster.awaitReady(cluster.<EtcdSnapshot>apply(object.formatted("EtcdSnapshot", "right", etcd.url())));
+            cluster.awaitReady(
+                    cluster.<EtcdMaintenance>apply(object.formatted("EtcdMaintenance", "right", etcd.url())));
+            EtcdSnapshot wrong = cluster.apply(object.formatted("EtcdSnapshot", "wrong", etcd.url()));
+            assertThat(cluster.awaitReason(wrong, "Denied").getMessage()).contains("check the password of user root");
+        }
     }
 
     /** Copies the data directory out of its claim. */

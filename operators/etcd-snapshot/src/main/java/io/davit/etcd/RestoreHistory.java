@@ -1,0 +1,124 @@
+package io.davit.etcd;
+
+import io.davit.copies.BackupException;
+import io.davit.copies.Trouble;
+import io.davit.copies.location.Locations;
+import io.davit.crds.backup.Failure;
+import io.davit.crds.etcd.EtcdRestore;
+import io.davit.etcd.member.EtcdException.Reason;
+import io.davit.operator.runtime.api.Kind;
+import io.davit.operator.runtime.api.KubernetesJson;
+import io.davit.repository.Journal;
+import io.davit.repository.Repository;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Records the results of EtcdRestores in their location. The status is not enough: it is lost when the etcd that stores it is restored, or when a backup or
+ * GitOps creates the object again.
+ */
+final class RestoreHistory {
+
+    static final String ADVICE = "to restore again, create an EtcdRestore with another name";
+
+    private static final Logger LOG = LoggerFactory.getLogger(RestoreHistory.class);
+
+    private final Locations locations;
+    private final KubernetesJson json;
+
+    RestoreHistory(Locations locations, KubernetesJson json) {
+        this.locations = locations;
+        this.json = json;
+    }
+
+    record Result(String uid, EtcdRestore.Status status) {}
+
+    /** Identifies what an EtcdRestore asks for. It is stored, so it must be the same in every release; the image is left out since its default is not. */
+    static String fingerprint(EtcdRestore restore) {
+        EtcdRestore.Spec spec = restore.getSpec();
+        Object[] request = {
+            restore.getMetadata().getNamespace(),
+            restore.getMetadata().getName(),
+            spec.schedule(),
+            spec.snapshot(),
+            spec.toRevision(),
+            spec.toTime(),
+            spec.overwrite(),
+            spec.etcd() == null ? null : spec.etcd().endpoints(),
+            spec.members().stream()
+                    .map(member ->
+                            Arrays.asList(member.name(), member.peerURLs(), member.claimName(), member.directory()))
+                    .toList()
+        };
+        return UUID.nameUUIDFromBytes(Arrays.toString(request).getBytes(StandardCharsets.UTF_8))
+                .toString();
+    }
+
+    /** Returns the status to report if an EtcdRestore with this name and spec has finished before. */
+    Optional<EtcdRestore.Status> find(EtcdRestore restore, Instant now) throws IOException {
+        try (Repository repository = open(restore).orElse(null)) {
+            if (repository == null || journal(repository, restore).numbers().isEmpty()) {
+                return Optional.empty();
+            }
+            Result result = json.mapper().readValue(journal(repository, restore).read(0), Result.class);
+            return Optional.of(
+                    result.uid().equals(restore.getMetadata().getUid())
+                            ? result.status()
+                            : repeated(result.status(), now));
+        }
+    }
+
+    /** Never a success: whoever has created the object again on purpose must not take the members for restored. */
+    private static EtcdRestore.Status repeated(EtcdRestore.Status first, Instant now) {
+        Failure earlier = first.failure();
+        Failure failure = earlier == null
+                ? new Failure(
+                        now,
+                        Reason.AlreadyRestored.name(),
+                        "an EtcdRestore with this name and spec completed at %s; %s"
+                                .formatted(first.completionTime(), ADVICE))
+                : new Failure(
+                        earlier.time(),
+                        earlier.reason(),
+                        "an EtcdRestore with this name and spec failed at %s (%s); %s"
+                                .formatted(earlier.time(), earlier.message(), ADVICE));
+        return new EtcdRestore.Status("not run again: " + failure.message(), null, null, null, null, failure);
+    }
+
+    /** Keeps the first result. A location that cannot be written, such as a read-only one, does not fail the restore. */
+    void record(EtcdRestore restore, EtcdRestore.Status status) {
+        try (Repository repository = open(restore).orElse(null)) {
+            if (repository != null && journal(repository, restore).numbers().isEmpty()) {
+                Result result =
+                        new Result(Objects.requireNonNull(restore.getMetadata().getUid()), status);
+                journal(repository, restore).add(0, json.mapper().writeValueAsBytes(result));
+            }
+        } catch (IOException | RuntimeException e) {
+            LOG.warn("Cannot record the result of {} in its location: {}", Kind.describe(restore), Trouble.describe(e));
+        }
+    }
+
+    /** Empty if it names no location and the operator has none: replacing a member needs none. */
+    private Optional<Repository> open(EtcdRestore restore) {
+        try {
+            return Optional.of(locations.open(
+                    restore.getMetadata().getNamespace(), restore.getSpec().locationRef()));
+        } catch (BackupException e) {
+            if (restore.getSpec().locationRef() == null) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
+
+    private static Journal journal(Repository repository, EtcdRestore restore) {
+        return repository.journal(restore.getMetadata().getNamespace() + "/:etcd-restore/" + fingerprint(restore));
+    }
+}
