@@ -44,7 +44,7 @@ final class BackgroundWork {
         Id id = new Id(resource, step.name());
         Work work = works.get(id);
         if (work == null) {
-            work = new Work(id, ExternalResults.given(arguments), now);
+            work = new Work(id, step.external().endless(), ExternalResults.given(arguments), now);
             works.put(id, work); // before the look at closed: endAll sets that before it looks at the works
             if (closed) {
                 works.remove(id, work);
@@ -86,8 +86,10 @@ final class BackgroundWork {
                 .flatMap(work -> Optional.ofNullable(work.soFar));
     }
 
+    /** Endless work counts as done while what it reported last is known. */
     boolean isQuiet() {
-        return works.isEmpty();
+        return works.values().stream()
+                .allMatch(work -> work.endless && !work.ended && work.soFar != null && !work.untold.get());
     }
 
     boolean isBusyFor(Key resource) {
@@ -137,6 +139,7 @@ final class BackgroundWork {
     private final class Work {
 
         private final Id id;
+        private final boolean endless;
         private final List<Object> given;
         private final Instant started;
         private @Nullable Thread thread;
@@ -148,8 +151,9 @@ final class BackgroundWork {
         private volatile @Nullable Exception thrown;
         private volatile boolean ended;
 
-        Work(Id id, List<Object> given, Instant started) {
+        Work(Id id, boolean endless, List<Object> given, Instant started) {
             this.id = id;
+            this.endless = endless;
             this.given = given;
             this.started = started;
         }
