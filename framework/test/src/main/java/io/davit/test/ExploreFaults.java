@@ -45,4 +45,7 @@ public @interface ExploreFaults {
 
     /** Whether to try the faults at the operators' writes. With {@code false}, only the included and the named faults are tried. */
     boolean atWrites() default true;
+
+    /** Fields that are not compared in any object, with all that is below them, such as {@code status.storedBytes}. */
+    String[] ignore() default {};
 }

@@ -37,6 +37,7 @@ final class FaultExploration {
     private final List<String> chosen;
     private final List<OptionalFault> included;
     private final List<OptionalFault> only;
+    private final List<String> ignored;
     private final boolean triesWrites;
     private final Deque<PlannedFault> faults = new ArrayDeque<>();
     private @Nullable Usual first;
@@ -62,6 +63,7 @@ final class FaultExploration {
         String seed = System.getProperty(SEED);
         this.only = only(System.getProperty(ONLY, ""));
         this.included = List.of(annotation.include());
+        this.ignored = List.of(annotation.ignore());
         this.triesWrites = annotation.atWrites() && annotation.value().length == 0;
         if (!annotation.atWrites() && included.isEmpty() && annotation.value().length == 0) {
             throw new IllegalArgumentException("@ExploreFaults(atWrites = false) has no fault to try: set include");
@@ -164,7 +166,7 @@ final class FaultExploration {
     }
 
     private void learn(Usual one, Usual other) {
-        ExpectedEnding both = new ExpectedEnding(one.ending(), other.ending());
+        ExpectedEnding both = new ExpectedEnding(one.ending(), other.ending(), ignored);
         List<String> differences = both.differences(other.ending());
         if (!differences.isEmpty()) {
             throw new AssertionError(

@@ -35,6 +35,21 @@ public record Ending(List<Item> items) {
         return new Ending(left);
     }
 
+    /** @param paths such as {@code status.size} */
+    public Ending ignoring(List<String> paths) {
+        return new Ending(items.stream()
+                .map(item -> {
+                    Map<String, String> fields = new TreeMap<>(item.fields());
+                    fields.keySet().removeIf(field -> paths.stream().anyMatch(path -> isWithin(field, "." + path)));
+                    return new Item(item.group(), item.name(), fields, item.isSecret());
+                })
+                .toList());
+    }
+
+    private static boolean isWithin(String field, String path) {
+        return field.equals(path) || field.startsWith(path + ".") || field.startsWith(path + "[");
+    }
+
     /** With what else is there. */
     public Ending with(Ending other) {
         List<Item> all = new ArrayList<>(items);

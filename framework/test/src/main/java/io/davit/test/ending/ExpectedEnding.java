@@ -21,13 +21,20 @@ public final class ExpectedEnding {
 
     private final Ending first;
     private final Ending second;
+    private final List<String> ignored;
     private final Map<FieldOf, String> values;
     private final Map<FieldOf, String> others;
 
     /** Two runs without a fault. */
     public ExpectedEnding(Ending first, Ending second) {
+        this(first, second, List.of());
+    }
+
+    /** @param ignored paths of fields that may differ */
+    public ExpectedEnding(Ending first, Ending second, List<String> ignored) {
         this.first = first;
         this.second = second;
+        this.ignored = List.copyOf(ignored);
         this.values = values(labelled(first));
         this.others = values(labelled(second));
     }
@@ -149,7 +156,7 @@ public final class ExpectedEnding {
     /** By names that they have in every run: items whose names are left to chance are numbered in the order in which they were made. */
     private Map<String, Item> labelled(Ending end) {
         Map<String, Item> labelled = new LinkedHashMap<>();
-        for (Item item : end.items()) {
+        for (Item item : end.ignoring(ignored).items()) {
             String label = isIn(first, item) && isIn(second, item) ? item.toString() : "one " + item.group();
             String unique = label;
             for (int i = 2; labelled.containsKey(unique); i++) {

@@ -48,6 +48,19 @@ class ExpectedEndingTest {
     }
 
     @Test
+    void ignoresOnlyTheNamedFields() {
+        Ending usual = end("run-1", map("sea", "blue"));
+        Ending other = end("run-2", map("sea", "red"));
+
+        assertThat(new ExpectedEnding(usual, usual, List.of("data")).differences(other))
+                .isEmpty();
+        assertThat(new ExpectedEnding(usual, usual, List.of("data.colour")).differences(other))
+                .isEmpty();
+        assertThat(new ExpectedEnding(usual, usual, List.of("data.col")).differences(other))
+                .hasSize(1);
+    }
+
+    @Test
     void namesWhatIsMissing() {
         ExpectedEnding expected =
                 new ExpectedEnding(end("run-1", map("sea", "blue")), end("run-2", map("sea", "blue")));
