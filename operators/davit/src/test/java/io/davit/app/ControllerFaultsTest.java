@@ -1,5 +1,6 @@
 package io.davit.app;
 
+import static io.davit.test.OptionalFault.RESTART_BETWEEN_CHANGES;
 import static io.davit.test.OptionalFault.UNREADABLE_NEIGHBOR;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -433,6 +434,33 @@ class ControllerFaultsTest {
                 it -> it.getStatus().getConditions().getFirst().getReason().equals("Unschedulable"));
         node(client);
         cluster.await(Pod.class, "web", it -> it.getSpec().getNodeName().equals("one"));
+    }
+
+    @ExploreFaults(
+            atWrites = false,
+            include = {UNREADABLE_NEIGHBOR, RESTART_BETWEEN_CHANGES},
+            ignore = "status.conditions")
+    @Running("horizontal-pod-autoscaler-controller")
+    void anAutoscalerFollowsChangedBounds() {
+        apply("apps/v1", "Deployment", "web", "spec: {replicas: 5, " + OF_PODS + "}");
+        for (int max : List.of(4, 3)) {
+            apply(
+                    "autoscaling/v2",
+                    "HorizontalPodAutoscaler",
+                    "web",
+                    "spec: {maxReplicas: " + max
+                            + ", scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web}}");
+            until(
+                    Duration.ofSeconds(15),
+                    () -> cluster.get(Deployment.class, "web").getSpec().getReplicas() == max);
+        }
+        until(
+                Duration.ofSeconds(15),
+                () -> Objects.equals(
+                        cluster.get(HorizontalPodAutoscaler.class, "web")
+                                .getStatus()
+                                .getCurrentReplicas(),
+                        3));
     }
 
     @ExploreFaults
