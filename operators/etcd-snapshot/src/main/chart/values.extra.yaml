@@ -11,3 +11,19 @@ backupLocation:
 #     schedule: "0 * * * *"
 #     etcd: {endpoints: ["https://10.0.0.1:2379"], secretRef: {name: etcd-client}}
 schedules: {}
+
+# The pods that write restored data into PVCs. They run in the PVC's namespace, and use the image pull secrets of the same names there.
+dataMover:
+  image:
+    # Follows global.imageRegistry. By default davit-backup-data-mover if that is set, and otherwise BusyBox from Docker Hub.
+    repository: ""
+    # By default the operator's tag.
+    tag: ""
+    digest: ""
+  resources:
+    requests:
+      cpu: 10m
+      memory: 32Mi
+    limits:
+      cpu: 500m
+      memory: 256Mi

@@ -1,5 +1,6 @@
 package io.davit.etcd;
 
+import io.davit.copies.command.DataMover;
 import io.davit.copies.location.Home;
 import io.davit.copies.location.Locations;
 import io.davit.etcd.copy.OwnStore;
@@ -46,6 +47,19 @@ public record EtcdOperators(
             Path scratch,
             OperatorClock clock,
             MeterRegistry registry) {
+        return of(client, json, home, DataMover.DEFAULT, store, scratch, clock, registry);
+    }
+
+    /** The same with other settings for the pods that write into PVCs. */
+    public static EtcdOperators of(
+            KubernetesClient client,
+            KubernetesJson json,
+            Home home,
+            DataMover mover,
+            @Nullable OwnStore store,
+            Path scratch,
+            OperatorClock clock,
+            MeterRegistry registry) {
         ApiClient api = new ApiClient(client, json, PATIENCE);
         Locations locations = new Locations(
                 api,
@@ -65,8 +79,8 @@ public record EtcdOperators(
                         meters),
                 new EtcdMaintenances(clusters, clock),
                 new EtcdRestores(
-                        new Rebuilding(client, locations, scratch, turn, clock),
-                        new Replacing(client, clusters),
+                        new Rebuilding(client, mover, locations, scratch, turn, clock),
+                        new Replacing(client, mover, clusters),
                         new RestoreHistory(locations, json),
                         clock),
                 new LocationStatusController(locations));

@@ -1,6 +1,7 @@
 package io.davit.etcd;
 
 import io.davit.copies.Permission;
+import io.davit.copies.command.DataMover;
 import io.davit.copies.command.OwnPod;
 import io.davit.copies.command.OwnPods;
 import io.davit.copies.command.Pods;
@@ -9,6 +10,7 @@ import io.davit.crds.etcd.EtcdRestore;
 import io.davit.etcd.member.EtcdException;
 import io.davit.etcd.member.EtcdException.Reason;
 import io.davit.operator.Waiting;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.io.InputStream;
@@ -63,19 +65,22 @@ final class MemberVolume implements AutoCloseable {
      *
      * @throws EtcdException with the reason {@code NotEmpty} if there are data that must not be overwritten
      */
-    static MemberVolume open(KubernetesClient client, EtcdRestore restore, EtcdRestore.Member member)
+    static MemberVolume open(KubernetesClient client, DataMover mover, EtcdRestore restore, EtcdRestore.Member member)
             throws IOException {
         String namespace = restore.getMetadata().getNamespace();
         String claim = Objects.requireNonNull(member.claimName());
         new Permission(client).requireCommands(namespace);
-        Pods pods = new Pods(client);
+        Pods pods = new Pods(client, restore.getMetadata().getUid() + "/" + claim, null, mover);
+        pods.deleteLeftovers(namespace);
         pods.using(namespace, claim).filter(user -> !Pods.isOwn(user)).ifPresent(user -> {
             throw new Waiting(
                     "InUse",
                     "pod %s/%s uses claim %s: stop etcd first, such as with kubectl scale --replicas=0"
                             .formatted(namespace, user.getMetadata().getName(), claim));
         });
-        OwnPod pod = pods.start(OwnPods.withVolume(namespace, restore.getSpec().image(), claim, false, null), PATIENCE);
+        String image = restore.getSpec().image();
+        Pod wanted = OwnPods.withVolume(namespace, mover.imageFor(image, image), claim, false, null);
+        OwnPod pod = pods.start(wanted, PATIENCE);
         String directory = OwnPods.FILES + (member.directory() == null ? "" : "/" + member.directory());
         MemberVolume volume = new MemberVolume(client, pod, directory, claim, restore);
         try {

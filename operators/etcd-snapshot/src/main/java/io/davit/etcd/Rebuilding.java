@@ -1,5 +1,6 @@
 package io.davit.etcd;
 
+import io.davit.copies.command.DataMover;
 import io.davit.copies.location.Locations;
 import io.davit.crds.etcd.EtcdRestore;
 import io.davit.etcd.copy.RecoveryPoint;
@@ -31,14 +32,22 @@ import org.jspecify.annotations.Nullable;
 final class Rebuilding {
 
     private final KubernetesClient client;
+    private final DataMover mover;
     private final Locations locations;
     private final Path scratch;
     private final Semaphore turn;
     private final InstantSource clock;
 
     /** @param turn of who reads whole snapshots or changes */
-    Rebuilding(KubernetesClient client, Locations locations, Path scratch, Semaphore turn, InstantSource clock) {
+    Rebuilding(
+            KubernetesClient client,
+            DataMover mover,
+            Locations locations,
+            Path scratch,
+            Semaphore turn,
+            InstantSource clock) {
         this.client = client;
+        this.mover = mover;
         this.locations = locations;
         this.scratch = scratch;
         this.turn = turn;
@@ -75,7 +84,7 @@ final class Rebuilding {
             SnapshotCopies copies)
             throws IOException, InterruptedException {
         // It is refused before anything large is read.
-        try (MemberVolume volume = MemberVolume.open(client, restore, member)) {
+        try (MemberVolume volume = MemberVolume.open(client, mover, restore, member)) {
             if (volume.isRestored(point.revision())) {
                 return;
             }

@@ -1,5 +1,6 @@
 package io.davit.etcd;
 
+import io.davit.copies.command.DataMover;
 import io.davit.crds.etcd.EtcdConnection;
 import io.davit.crds.etcd.EtcdRestore;
 import io.davit.etcd.member.EtcdException;
@@ -24,10 +25,12 @@ final class Replacing {
     private static final Duration SOON = Duration.ofSeconds(2);
 
     private final KubernetesClient client;
+    private final DataMover mover;
     private final Clusters clusters;
 
-    Replacing(KubernetesClient client, Clusters clusters) {
+    Replacing(KubernetesClient client, DataMover mover, Clusters clusters) {
         this.client = client;
+        this.mover = mover;
         this.clusters = clusters;
     }
 
@@ -57,7 +60,7 @@ final class Replacing {
             if (wanted.claimName() == null) {
                 old.ifPresent(others::remove);
             } else {
-                try (MemberVolume volume = MemberVolume.open(client, restore, wanted)) {
+                try (MemberVolume volume = MemberVolume.open(client, mover, restore, wanted)) {
                     // Only a retry of the step below may clear it again.
                     if (old.isPresent() || !volume.isRestored(0)) {
                         volume.rejectRepetition();

@@ -3,6 +3,7 @@ package io.davit.etcd;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.davit.copies.command.DataMover;
 import io.davit.copies.command.OwnPod;
 import io.davit.copies.command.OwnPods;
 import io.davit.copies.command.Pods;
@@ -96,7 +97,7 @@ class RestoredClaimTest {
         cluster.awaitReady(etcd);
         Pod left = OwnPods.withVolume(cluster.namespace(), "busybox", CLAIM, false, null);
         try (OwnPod ignored = new Pods(client).start(left, Duration.ofSeconds(30))) {
-            assertThatThrownBy(() -> MemberVolume.open(client, restore(cluster), MEMBER))
+            assertThatThrownBy(() -> MemberVolume.open(client, DataMover.DEFAULT, restore(cluster), MEMBER))
                     .isInstanceOf(Waiting.class)
                     .hasMessageContaining("etcd-0 uses claim " + CLAIM);
         } finally {
@@ -109,14 +110,14 @@ class RestoredClaimTest {
     void theVolumeRemembersARestoreWithoutItsLocation(TestCluster cluster, KubernetesClient client) throws Exception {
         EtcdRestore restore = restore(cluster);
         restore.getMetadata().setName("remembered");
-        try (MemberVolume volume = MemberVolume.open(client, restore, OTHER)) {
+        try (MemberVolume volume = MemberVolume.open(client, DataMover.DEFAULT, restore, OTHER)) {
             volume.rejectRepetition();
             volume.markRestored(7);
             assertThat(volume.isRestored(7)).isTrue();
             assertThat(volume.isRestored(8)).isFalse();
         }
         restore.getMetadata().setUid("created-again");
-        try (MemberVolume volume = MemberVolume.open(client, restore, OTHER)) {
+        try (MemberVolume volume = MemberVolume.open(client, DataMover.DEFAULT, restore, OTHER)) {
             assertThat(volume.isRestored(7)).isFalse();
             assertThatThrownBy(volume::rejectRepetition)
                     .isInstanceOf(EtcdException.class)
@@ -160,7 +161,7 @@ class RestoredClaimTest {
         }
 
         Semaphore turn = new Semaphore(0);
-        Rebuilding rebuilding = new Rebuilding(client, locations, scratch, turn, clock);
+        Rebuilding rebuilding = new Rebuilding(client, DataMover.DEFAULT, locations, scratch, turn, clock);
         try (ExecutorService operator = Executors.newVirtualThreadPerTaskExecutor()) {
             Future<EtcdRestore.Status> restored =
                     operator.submit(() -> rebuilding.rebuild(restore(cluster), doing -> {}));

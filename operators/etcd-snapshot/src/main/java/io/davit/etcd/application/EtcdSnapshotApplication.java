@@ -20,7 +20,7 @@ import org.springframework.context.annotation.Bean;
 
 /** Keeps copies of etcd clusters. */
 @SpringBootApplication(proxyBeanMethods = false)
-@EnableConfigurationProperties(EtcdSnapshotProperties.class)
+@EnableConfigurationProperties({EtcdSnapshotProperties.class, DataMoverProperties.class})
 public class EtcdSnapshotApplication {
 
     public static void main(String... arguments) {
@@ -40,12 +40,14 @@ public class EtcdSnapshotApplication {
             KubernetesClient client,
             KubernetesJson json,
             EtcdSnapshotProperties properties,
+            DataMoverProperties mover,
             OperatorClock clock,
             ObjectProvider<MeterRegistry> meters) {
         return EtcdOperators.of(
                 client,
                 json,
                 new Home(properties.directory(), properties.keyFile()),
+                mover.toDataMover(),
                 null,
                 properties.scratchDirectoryOrDefault(),
                 clock,
