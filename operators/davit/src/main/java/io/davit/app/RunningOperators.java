@@ -3,6 +3,7 @@ package io.davit.app;
 import io.davit.apiserver.DavitServer;
 import io.davit.apiserver.security.StaticToken;
 import io.davit.backup.BackupOperators;
+import io.davit.backup.LeftoverPods;
 import io.davit.copies.location.Home;
 import io.davit.crds.Manifests;
 import io.davit.etcd.EtcdOperators;
@@ -108,7 +109,13 @@ final class RunningOperators implements AutoCloseable {
                     store instanceof EmbeddedStore embedded ? new SavedStore(embedded) : null,
                     meters.of(server));
             cluster.start();
-            return cluster::close;
+            LeftoverPods leftovers = new LeftoverPods(client, json);
+            leftovers.start();
+            OperatorCluster started = cluster;
+            return () -> {
+                leftovers.close();
+                started.close();
+            };
         } finally {
             if (cluster == null) {
                 client.close();
