@@ -1,0 +1,309 @@
+package io.davit.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.davit.backup.capture.Capture;
+import io.davit.backup.restore.Restoration;
+import io.davit.copies.BackupException;
+import io.davit.copies.command.DataMover;
+import io.davit.copies.command.OwnPod;
+import io.davit.copies.command.OwnPods;
+import io.davit.copies.command.PodUser;
+import io.davit.copies.command.Pods;
+import io.davit.copies.command.RunningCommand;
+import io.davit.crds.backup.Backup;
+import io.davit.crds.backup.Restore;
+import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.runtime.api.KubernetesJson;
+import io.davit.test.OperatorTest;
+import io.davit.test.TestCluster;
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.LocalObjectReference;
+import io.fabric8.kubernetes.api.model.NamespaceBuilder;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.context.annotation.Configuration;
+
+/** The files of volumes on simulated nodes. */
+@OperatorTest
+@Timeout(120)
+class VolumeFilesTest {
+
+    @Configuration(proxyBeanMethods = false)
+    @EnableAutoConfiguration
+    static class Application {}
+
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
+
+    private static final String APP = """
+            apiVersion: v1
+            kind: Pod
+            metadata: {name: app}
+            spec:
+              terminationGracePeriodSeconds: 0
+              securityContext: {runAsUser: 1234, fsGroup: 2000, runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
+              volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]
+              containers:
+              - name: app
+                image: app
+                volumeMounts: [{name: data, mountPath: /data}]
+                securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
+            """;
+
+    private TestCluster cluster;
+    private KubernetesClient client;
+    private ApiClient api;
+    private String namespace;
+
+    @BeforeEach
+    void connect(TestCluster cluster, KubernetesClient client) {
+        this.client = client;
+        api = new ApiClient(client, new KubernetesJson(), TIMEOUT);
+        namespace = client.resource(new NamespaceBuilder()
+                        .withNewMetadata()
+                        .withGenerateName("files-")
+                        .endMetadata()
+                        .build())
+                .create()
+                .getMetadata()
+                .getName();
+        this.cluster = cluster.in(namespace);
+        cluster.awaitQuiet();
+    }
+
+    private void startApp(String accessMode) throws IOException {
+        cluster.apply("""
+                apiVersion: v1
+                kind: PersistentVolumeClaim
+                metadata: {name: data}
+                spec: {accessModes: [%s], resources: {requests: {storage: 1Mi}}}
+                """.formatted(accessMode));
+        startPod();
+        run("echo old > /data/file");
+    }
+
+    private void startPod() {
+        cluster.apply(APP);
+        client.pods().inNamespace(namespace).withName("app").waitUntilReady(1, TimeUnit.MINUTES);
+    }
+
+    private void stopPod() {
+        client.pods()
+                .inNamespace(namespace)
+                .withName("app")
+                .withTimeout(1, TimeUnit.MINUTES)
+                .delete();
+    }
+
+    private void enforce(String level) {
+        client.namespaces()
+                .withName(namespace)
+                .edit(each -> each.edit()
+                        .editMetadata()
+                        .addToLabels("pod-security.kubernetes.io/enforce", level)
+                        .endMetadata()
+                        .build());
+    }
+
+    private Pod app() {
+        return cluster.get(Pod.class, "app");
+    }
+
+    private String run(String script) throws IOException {
+        try (RunningCommand running =
+                RunningCommand.start(client, Pods.place(app(), null), List.of("sh", "-c", script), false)) {
+            return new String(running.output().readAllBytes(), StandardCharsets.UTF_8).strip();
+        }
+    }
+
+    private MemoryRun backUp(Backup.Source... sources) {
+        MemoryRun run = new MemoryRun();
+        run.commit(new Capture(client, api)
+                .copy(Backups.of(sources), run, any -> {})
+                .facts());
+        return run;
+    }
+
+    private Backup.Source volume() {
+        return Backups.volume(namespace, "data");
+    }
+
+    private List<String> restore(MemoryRun run, String fields) {
+        Restore restore = new KubernetesJson().serialization().unmarshal("""
+                apiVersion: davit.io/v1
+                kind: Restore
+                metadata: {name: back, namespace: default}
+                spec: {backup: nightly, conflictPolicy: Skip, %s}
+                """.formatted(fields), Restore.class);
+        return Objects.requireNonNull(new Restoration(client, api)
+                        .restore(restore, run, any -> {})
+                        .changes())
+                .stream()
+                .map(change -> change.action() + " " + change.object() + " " + change.detail())
+                .toList();
+    }
+
+    private Pod startMover(DataMover mover) {
+        Pod wanted = OwnPods.withVolume(namespace, "mover", "data", true, app());
+        try (OwnPod pod = new Pods(client, "test", null, mover)
+                .start(wanted, PodUser.of(app(), "data").orElseThrow(), TIMEOUT)) {
+            return cluster.get(Pod.class, pod.place().pod());
+        }
+    }
+
+    @Test
+    void theDataMoverHasResourcesAndPullSecretsAndIsRootOnlyWhereAdmitted() throws IOException {
+        startApp("ReadWriteOnce");
+        DataMover mover = DataMover.of("mover", List.of("registry"), null, List.of("memory=1Gi"));
+
+        enforce("baseline");
+        Pod root = startMover(mover);
+        enforce("restricted");
+        Pod restricted = startMover(mover);
+
+        Container container = root.getSpec().getContainers().getFirst();
+        assertThat(container.getSecurityContext().getRunAsUser()).isZero();
+        assertThat(container.getResources().getLimits()).containsEntry("memory", new Quantity("1Gi"));
+        assertThat(root.getSpec().getImagePullSecrets()).containsExactly(new LocalObjectReference("registry"));
+        assertThat(restricted
+                        .getSpec()
+                        .getContainers()
+                        .getFirst()
+                        .getSecurityContext()
+                        .getRunAsUser())
+                .isEqualTo(1234);
+        assertThat(restricted.getSpec().getSecurityContext().getSupplementalGroups())
+                .containsExactly(2000L);
+        assertThat(restricted.getSpec().getSecurityContext().getFsGroup()).isNull();
+    }
+
+    @Test
+    void aLimitRangeReplacesResourcesThatItRejectsAndAFullQuotaFailsAtOnce() throws IOException {
+        startApp("ReadWriteOnce");
+        cluster.apply("""
+                apiVersion: v1
+                kind: LimitRange
+                metadata: {name: small}
+                spec: {limits: [{type: Container, max: {memory: 64Mi}}]}
+                """);
+        cluster.awaitQuiet();
+
+        assertThat(startMover(DataMover.DEFAULT)
+                        .getSpec()
+                        .getContainers()
+                        .getFirst()
+                        .getResources()
+                        .getLimits())
+                .containsEntry("memory", new Quantity("64Mi"));
+
+        cluster.apply("""
+                apiVersion: v1
+                kind: ResourceQuota
+                metadata: {name: one}
+                spec: {hard: {pods: '1'}}
+                """);
+        cluster.awaitQuiet();
+
+        assertThatThrownBy(() -> backUp(volume()))
+                .isInstanceOf(BackupException.class)
+                .hasMessageContainingAll("exceeded quota: one", "Make room for one more pod");
+    }
+
+    @Test
+    void aReadWriteOncePodVolumeIsBackedUpOnlyWhileNoPodMountsIt() throws IOException {
+        startApp("ReadWriteOncePod");
+
+        assertThatThrownBy(() -> backUp(volume()))
+                .hasMessageContainingAll("ReadWriteOncePod", "pod app", "VolumeSnapshotClass");
+
+        stopPod();
+        assertThat(backUp(volume()).paths()).contains("volumes/" + namespace + "/data/data");
+    }
+
+    @Test
+    void recreateReplacesFilesOnlyAfterThePodHasStopped() throws IOException {
+        enforce("restricted");
+        startApp("ReadWriteOnce");
+        MemoryRun run = backUp(volume());
+        run("echo new > /data/file; echo added > /data/other");
+
+        assertThat(restore(run, "conflictPolicies: {volumes: Recreate}"))
+                .singleElement()
+                .asString()
+                .startsWith("Failed")
+                .contains("/app uses PVC data");
+        assertThat(run("cat /data/file")).isEqualTo("new");
+
+        stopPod();
+        assertThat(restore(run, "conflictPolicies: {volumes: Recreate}"))
+                .singleElement()
+                .asString()
+                .startsWith("Restored");
+        startPod();
+        assertThat(run("ls /data; cat /data/file")).isEqualTo("file\nold");
+    }
+
+    @Test
+    void noPodStartsOnAVolumeBeforeItsFilesAreRestored() throws IOException {
+        startApp("ReadWriteOnce");
+        cluster.apply("""
+                apiVersion: apps/v1
+                kind: StatefulSet
+                metadata: {name: other}
+                spec:
+                  replicas: 0
+                  selector: {matchLabels: {app: other}}
+                  template: {metadata: {labels: {app: other}}, spec: {containers: [{name: app, image: app}]}}
+                """);
+        MemoryRun run = backUp(Backups.namespace(namespace), volume());
+        String copy = namespace + "-copy";
+        String mapping = "namespaceMapping: {%s: %s}".formatted(namespace, copy);
+        String path = "volumes/" + namespace + "/data/data";
+        byte[] archive = run.get(path);
+        run.put(path, "no archive ".repeat(100).getBytes(StandardCharsets.UTF_8));
+
+        assertThat(restore(run, mapping))
+                .anyMatch(change ->
+                        change.startsWith("Failed pods/" + copy + "/app it would start without the files of PVC data"))
+                .anyMatch(change -> change.startsWith("Created statefulsets.apps/" + copy + "/other"));
+        assertThat(client.pods().inNamespace(copy).list().getItems()).isEmpty();
+
+        run.put(path, archive);
+        assertThat(restore(run, mapping)).noneMatch(change -> change.startsWith("Failed"));
+        assertThat(client.pods().inNamespace(copy).withName("app").get()).isNotNull();
+    }
+
+    @Test
+    void aPvcIsNotCreatedForAPendingPodThatWouldStartAtOnce() throws IOException {
+        startApp("ReadWriteOnce");
+        MemoryRun run = backUp(Backups.namespace(namespace), volume());
+        stopPod();
+        client.persistentVolumeClaims()
+                .inNamespace(namespace)
+                .withName("data")
+                .withTimeout(1, TimeUnit.MINUTES)
+                .delete();
+        cluster.apply(APP);
+
+        assertThat(restore(run, ""))
+                .anyMatch(change ->
+                        change.startsWith("Failed persistentvolumeclaims/") && change.contains("/app uses PVC data"));
+        assertThat(client.persistentVolumeClaims()
+                        .inNamespace(namespace)
+                        .withName("data")
+                        .get())
+                .isNull();
+    }
+}
