@@ -150,6 +150,9 @@ final class Collector {
                 warnOfForeignOwner(item, owner);
             }
         });
+        if (fates.containsValue(Fate.SOMEWHERE)) {
+            return;
+        }
         if (fates.values().stream().anyMatch(Fate::lives)) {
             if (!fates.values().stream().allMatch(Fate::lives)) {
                 keepOwners(

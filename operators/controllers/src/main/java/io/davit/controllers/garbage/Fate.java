@@ -12,10 +12,10 @@ enum Fate {
     /** It is in another namespace than the dependent, and counts as absent. */
     ELSEWHERE,
 
-    /** It is in some namespace, but the dependent in none: which one, nobody knows. It counts as present. */
+    /** Its kind is namespaced, but the dependent is cluster-scoped. The reference cannot be resolved, so the dependent is never collected. */
     SOMEWHERE;
 
     boolean lives() {
-        return this == PRESENT || this == SOMEWHERE;
+        return this == PRESENT;
     }
 }

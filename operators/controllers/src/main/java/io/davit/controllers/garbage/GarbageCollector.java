@@ -43,7 +43,7 @@ public final class GarbageCollector implements Controller {
 
             @Override
             public void gone(ServerResource resource, ObjectMeta object) {
-                wake(graph.remove(object.getUid()));
+                wake(graph.remove(new Item(resource, object)));
             }
 
             private void wake(Iterable<String> uids) {

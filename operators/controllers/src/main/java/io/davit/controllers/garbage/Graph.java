@@ -25,16 +25,20 @@ final class Graph {
 
     private final Map<String, Item> items = new HashMap<>();
     private final Map<String, Set<String>> dependents = new HashMap<>();
-    private final Set<String> absent = latest();
+    private final Set<Identity> absent = latest();
     private final Set<String> orphaning = latest();
     private final Set<String> unblocked = latest();
 
-    private static Set<String> latest() {
+    /** The UID alone would not do: a reference that cannot be resolved must not count as one to a deleted owner. */
+    private record Identity(
+            String apiVersion, String kind, @Nullable String namespace, String uid) {}
+
+    private static <T> Set<T> latest() {
         return Collections.newSetFromMap(new LinkedHashMap<>() {
             private static final long serialVersionUID = 1;
 
             @Override
-            protected boolean removeEldestEntry(Map.Entry<String, Boolean> eldest) {
+            protected boolean removeEldestEntry(Map.Entry<T, Boolean> eldest) {
                 return size() > REMEMBERED;
             }
         });
@@ -62,10 +66,12 @@ final class Graph {
     }
 
     /** An object is gone. */
-    synchronized Collection<String> remove(String uid) {
+    synchronized Collection<String> remove(Item item) {
+        String uid = item.uid();
         Item before = items.remove(uid);
         Set<String> affected = new LinkedHashSet<>(dependentsOf(uid));
-        absent.add(uid); // also without dependents: one may be reported later than the end of its owner
+        // Also without dependents: one may be reported later than the end of its owner.
+        absent.add(new Identity(item.resource().apiVersion(), item.resource().kind(), item.namespace(), uid));
         if (before != null) {
             unlink(before, affected);
         }
@@ -105,8 +111,10 @@ final class Graph {
         return unblocked.add(owner);
     }
 
-    synchronized boolean isAbsent(String uid) {
-        return absent.contains(uid);
+    /** Whether the owner was seen to go, either cluster-scoped or in the namespace of its dependent. */
+    synchronized boolean isAbsent(OwnerReference owner, @Nullable String namespace) {
+        return absent.contains(new Identity(owner.getApiVersion(), owner.getKind(), null, owner.getUid()))
+                || absent.contains(new Identity(owner.getApiVersion(), owner.getKind(), namespace, owner.getUid()));
     }
 
     /** An owner leaves its dependents behind, also those that are reported after its end. */

@@ -64,7 +64,7 @@ final class Owners {
     }
 
     private Fate fate(Item dependent, OwnerReference owner) {
-        if (graph.isAbsent(owner.getUid())) {
+        if (graph.isAbsent(owner, dependent.namespace())) {
             return Fate.ABSENT;
         }
         ServerResource resource =

@@ -173,14 +173,16 @@ public final class AllObjects {
             return content;
         }
 
-        /** The resource of a kind, whichever of its versions is named. */
+        /** The resource of a kind in its preferred version; empty if the kind is not served in the named one. */
         public Optional<ServerResource> find(String apiVersion, String kind) {
-            int slash = apiVersion.indexOf('/');
-            String group = slash < 0 ? "" : apiVersion.substring(0, slash);
-            return served().stream()
-                    .filter(resource ->
-                            resource.group().equals(group) && resource.kind().equals(kind))
-                    .findFirst();
+            Discovery now = discovery;
+            return now.allVersions().stream()
+                    .filter(named ->
+                            named.kind().equals(kind) && named.apiVersion().equals(apiVersion))
+                    .findFirst()
+                    .flatMap(named -> now.resources().stream()
+                            .filter(resource -> resource.groupResource().equals(named.groupResource()))
+                            .findFirst());
         }
 
         private MetadataWatch watch(ServerResource resource) {

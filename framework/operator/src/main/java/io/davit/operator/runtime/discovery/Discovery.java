@@ -14,13 +14,19 @@ import java.util.Set;
  *
  * @param resources each once, in the version that the server prefers
  * @param failed groups that could not be read, with the reason
+ * @param allVersions each resource in every version that is served
  * @see <a href="https://kubernetes.io/docs/concepts/overview/kubernetes-api/#aggregated-discovery">Aggregated discovery</a>
  */
-public record Discovery(List<ServerResource> resources, Map<String, String> failed) {
+public record Discovery(List<ServerResource> resources, Map<String, String> failed, List<ServerResource> allVersions) {
 
     /** Before 1.30, Kubernetes serves the same document as v2beta1. */
     public static final String ACCEPT = "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList,"
             + "application/json;g=apidiscovery.k8s.io;v=v2beta1;as=APIGroupDiscoveryList,application/json";
+
+    /** One whose resources are each served in one version. */
+    public Discovery(List<ServerResource> resources, Map<String, String> failed) {
+        this(resources, failed, resources);
+    }
 
     /** Fails unless a response to {@link #ACCEPT} has this kind: a legacy document would read as a server without resources. */
     public static void requireAggregated(String kind) {
@@ -32,6 +38,7 @@ public record Discovery(List<ServerResource> resources, Map<String, String> fail
 
     public static Discovery read(ApiClient api) {
         Map<String, ServerResource> found = new LinkedHashMap<>();
+        List<ServerResource> allVersions = new ArrayList<>();
         Map<String, String> failed = new LinkedHashMap<>();
         for (String root : List.of("/api", "/apis")) {
             JsonNode document = api.read(root, ACCEPT, JsonNode.class);
@@ -46,11 +53,12 @@ public record Discovery(List<ServerResource> resources, Map<String, String> fail
                         ServerResource read =
                                 resource(name, version.path("version").asText(), resource);
                         found.putIfAbsent(read.groupResource(), read);
+                        allVersions.add(read);
                     });
                 }
             }
         }
-        return new Discovery(List.copyOf(found.values()), failed);
+        return new Discovery(List.copyOf(found.values()), failed, List.copyOf(allVersions));
     }
 
     private static ServerResource resource(String group, String version, JsonNode resource) {
