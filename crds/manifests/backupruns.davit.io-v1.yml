@@ -113,6 +113,18 @@ spec:
                     format: date-time
                     type: string
                 type: object
+              missing:
+                description: Resources that were unavailable. The run is partial, and never expires a complete one.
+                items:
+                  properties:
+                    cause:
+                      description: Why it could not be read.
+                      type: string
+                    resource:
+                      description: 'Such as certificates.example.com, or *.example.com for a whole API group.'
+                      type: string
+                  type: object
+                type: array
               objects:
                 description: How many objects it has.
                 format: int64

@@ -15,6 +15,12 @@
     annotations:
       summary: A run of the backup {{ $labels.namespace }}/{{ $labels.backup }} has no good copy.
       description: kubectl describe backupruns -n {{ $labels.namespace }} tells why.
+  - alert: BackupPartial
+    expr: increase(davit_backup_runs_total{result="partial"}[1h]) > 0
+    labels: {severity: warning}
+    annotations:
+      summary: A run of the backup {{ $labels.namespace }}/{{ $labels.backup }} lacks resources that were unavailable.
+      description: status.missing of the BackupRun names them. Check their APIService or conversion webhook.
   - alert: BackupMissedRuns
     expr: >-
       max by (namespace, backup) (davit_backup_missed_runs)

@@ -224,7 +224,7 @@ spec:
                 description: The BackupRun that is restored.
                 type: string
               skipped:
-                description: How many were there already.
+                description: How many were there already, or are never restored.
                 format: int64
                 type: integer
               total:
@@ -235,6 +235,11 @@ spec:
                 description: How many were changed or made again.
                 format: int64
                 type: integer
+              warnings:
+                description: 'What needs attention although nothing failed, such as a changed node port, a pending PVC or a filter that matches nothing: the first hundred.'
+                items:
+                  type: string
+                type: array
             type: object
         required:
         - spec

@@ -20,25 +20,105 @@ spec:
     expression: object.metadata.namespace
   - name: sources
     expression: 'has(object.spec.sources) ? object.spec.sources : []'
-  # An expression can afford two checks. Whoever has the right everywhere needs no more than the one of these variables.
+  # Whoever has a permission everywhere needs no check for each namespace.
   - name: lists
     expression: authorizer.group('*').resource('*').check('list').allowed()
   - name: creates
     expression: authorizer.group('*').resource('*').check('create').allowed()
-  - name: podsAtHome
-    expression: authorizer.group('').resource('pods').namespace(variables.home).check('create').allowed()
-  - name: execAtHome
-    expression: authorizer.group('').resource('pods').subresource('exec').namespace(variables.home).check('create').allowed()
+  # Joined and split again, since Kubernetes before 1.34 has no flatten().
+  - name: namespaces
+    expression: >-
+      variables.sources.filter(s, has(s.namespaces) && size(s.namespaces) > 0).map(s, s.namespaces.map(n, string(n)).join(','))
+  - name: volumes
+    expression: >-
+      variables.sources.filter(s, has(s.volume))
+      .map(s, [string(has(s.volume.namespace) ? s.volume.namespace : variables.home), string(s.volume.claimName)])
+  - name: commands
+    expression: >-
+      variables.sources.filter(s, has(s.command))
+      .map(s, [string(has(s.command.namespace) ? s.command.namespace : variables.home), string(s.command.name)])
+  # The first volume or command of a namespace stands for all others there.
+  - name: volumeNamespaces
+    expression: variables.volumes.filter(v, variables.volumes.filter(w, w[0] == v[0])[0] == v).map(v, v[0])
+  - name: commandNamespaces
+    expression: variables.commands.filter(v, variables.commands.filter(w, w[0] == v[0])[0] == v).map(v, v[0])
+  - name: checks
+    expression: >-
+      (size(variables.namespaces) == 0 || variables.lists ? [] : variables.namespaces.join(',').split(',')
+      .map(n, {'rule': 'objects', 'verb': 'list', 'resource': 'secrets', 'subresource': '', 'ns': string(n)}))
+      + (variables.creates ? [] : variables.volumeNamespaces
+      .map(n, {'rule': 'volumes', 'verb': 'create', 'resource': 'pods', 'subresource': '', 'ns': string(n)})
+      + variables.commandNamespaces
+      .map(n, {'rule': 'commands', 'verb': 'create', 'resource': 'pods', 'subresource': '', 'ns': string(n)})
+      + variables.commandNamespaces
+      .map(n, {'rule': 'commands', 'verb': 'create', 'resource': 'pods', 'subresource': 'exec', 'ns': string(n)}))
+  # The CEL cost limits allow two authorization checks in an expression, and 28 in a policy.
+  - name: denied1
+    expression: >-
+      [0, 1].filter(i, i < size(variables.checks)).map(i, variables.checks[i]).filter(c,
+      !authorizer.group('').resource(c.resource).subresource(c.subresource).namespace(c.ns).check(c.verb).allowed())
+  - name: denied2
+    expression: >-
+      [2, 3].filter(i, i < size(variables.checks)).map(i, variables.checks[i]).filter(c,
+      !authorizer.group('').resource(c.resource).subresource(c.subresource).namespace(c.ns).check(c.verb).allowed())
+  - name: denied3
+    expression: >-
+      [4, 5].filter(i, i < size(variables.checks)).map(i, variables.checks[i]).filter(c,
+      !authorizer.group('').resource(c.resource).subresource(c.subresource).namespace(c.ns).check(c.verb).allowed())
+  - name: denied4
+    expression: >-
+      [6, 7].filter(i, i < size(variables.checks)).map(i, variables.checks[i]).filter(c,
+      !authorizer.group('').resource(c.resource).subresource(c.subresource).namespace(c.ns).check(c.verb).allowed())
+  - name: denied5
+    expression: >-
+      [8, 9].filter(i, i < size(variables.checks)).map(i, variables.checks[i]).filter(c,
+      !authorizer.group('').resource(c.resource).subresource(c.subresource).namespace(c.ns).check(c.verb).allowed())
+  - name: denied6
+    expression: >-
+      [10, 11].filter(i, i < size(variables.checks)).map(i, variables.checks[i]).filter(c,
+      !authorizer.group('').resource(c.resource).subresource(c.subresource).namespace(c.ns).check(c.verb).allowed())
+  - name: denied7
+    expression: >-
+      [12, 13].filter(i, i < size(variables.checks)).map(i, variables.checks[i]).filter(c,
+      !authorizer.group('').resource(c.resource).subresource(c.subresource).namespace(c.ns).check(c.verb).allowed())
+  - name: denied8
+    expression: >-
+      [14, 15].filter(i, i < size(variables.checks)).map(i, variables.checks[i]).filter(c,
+      !authorizer.group('').resource(c.resource).subresource(c.subresource).namespace(c.ns).check(c.verb).allowed())
+  - name: denied9
+    expression: >-
+      [16, 17].filter(i, i < size(variables.checks)).map(i, variables.checks[i]).filter(c,
+      !authorizer.group('').resource(c.resource).subresource(c.subresource).namespace(c.ns).check(c.verb).allowed())
+  - name: denied10
+    expression: >-
+      [18, 19].filter(i, i < size(variables.checks)).map(i, variables.checks[i]).filter(c,
+      !authorizer.group('').resource(c.resource).subresource(c.subresource).namespace(c.ns).check(c.verb).allowed())
+  - name: denied11
+    expression: >-
+      [20, 21].filter(i, i < size(variables.checks)).map(i, variables.checks[i]).filter(c,
+      !authorizer.group('').resource(c.resource).subresource(c.subresource).namespace(c.ns).check(c.verb).allowed())
+  - name: denied12
+    expression: >-
+      [22, 23].filter(i, i < size(variables.checks)).map(i, variables.checks[i]).filter(c,
+      !authorizer.group('').resource(c.resource).subresource(c.subresource).namespace(c.ns).check(c.verb).allowed())
+  - name: denied
+    expression: >-
+      size(variables.checks) > 24 ? [] : (variables.denied1 + variables.denied2 + variables.denied3 + variables.denied4
+      + variables.denied5 + variables.denied6 + variables.denied7 + variables.denied8
+      + variables.denied9 + variables.denied10 + variables.denied11 + variables.denied12).map(c, c.rule)
   validations:
+  - expression: size(variables.checks) <= 24
+    message: >-
+      spec.sources: at most 24 permissions can be checked (for each namespace, one for its objects, one for its volumes and
+      two for its commands); split the Backup
+    reason: Forbidden
   - expression: >-
       !has(object.spec.source)
       || authorizer.group('').resource('secrets').namespace(object.spec.source).check('list').allowed()
     messageExpression: >-
       'spec.source: whoever backs up a namespace must be allowed to list its secrets: ' + object.spec.source
     reason: Forbidden
-  - expression: >-
-      variables.lists || variables.sources.all(s, !has(s.namespaces)
-      || s.namespaces.all(n, authorizer.group('').resource('secrets').namespace(n).check('list').allowed()))
+  - expression: "!('objects' in variables.denied)"
     message: 'spec.sources: whoever backs up namespaces must be allowed to list the secrets of each'
     reason: Forbidden
   - expression: >-
@@ -51,17 +131,10 @@ spec:
       variables.sources.all(s, !has(s.cluster) || !s.cluster) || variables.lists
     message: 'spec.sources: whoever backs up the cluster must be allowed to list everything in it'
     reason: Forbidden
-  - expression: >-
-      variables.creates || variables.sources.all(s, !has(s.volume) || (has(s.volume.namespace)
-      ? authorizer.group('').resource('pods').namespace(s.volume.namespace).check('create').allowed()
-      : variables.podsAtHome))
+  - expression: "!('volumes' in variables.denied)"
     message: 'spec.sources: whoever backs up a volume must be allowed to create pods in its namespace'
     reason: Forbidden
-  - expression: >-
-      variables.creates || variables.sources.all(s, !has(s.command) || (has(s.command.namespace)
-      ? authorizer.group('').resource('pods').namespace(s.command.namespace).check('create').allowed()
-      && authorizer.group('').resource('pods').subresource('exec').namespace(s.command.namespace).check('create').allowed()
-      : variables.podsAtHome && variables.execAtHome))
+  - expression: "!('commands' in variables.denied)"
     message: 'spec.sources: whoever runs a command must be allowed to create pods and pods/exec in its namespace'
     reason: Forbidden
 ---
@@ -99,27 +172,87 @@ spec:
       ? object.spec.namespaceMapping[n] : n)
   - name: everything
     expression: authorizer.group('*').resource('*').check('*').allowed()
+  - name: updatesNamespaces
+    expression: >-
+      !((has(object.spec.conflictPolicies) && 'namespaces' in object.spec.conflictPolicies
+      ? object.spec.conflictPolicies['namespaces'] : object.spec.conflictPolicy) in ['Skip', 'Fail'])
+  - name: checks
+    expression: >-
+      variables.everything ? [] : variables.namespaces
+      .map(n, {'rule': 'read', 'verb': 'list', 'group': '', 'resource': 'secrets', 'ns': string(n), 'name': ''})
+      + variables.targets
+      .map(n, {'rule': 'write', 'verb': '*', 'group': '*', 'resource': '*', 'ns': string(n), 'name': ''})
+      + variables.targets.filter(n, variables.updatesNamespaces)
+      .map(n, {'rule': 'update', 'verb': 'update', 'group': '', 'resource': 'namespaces', 'ns': '', 'name': string(n)})
+  # The CEL cost limits allow two authorization checks in an expression, and 28 in a policy.
+  - name: denied1
+    expression: >-
+      [0, 1].filter(i, i < size(variables.checks)).map(i, variables.checks[i]).filter(c,
+      !authorizer.group(c.group).resource(c.resource).namespace(c.ns).name(c.name).check(c.verb).allowed())
+  - name: denied2
+    expression: >-
+      [2, 3].filter(i, i < size(variables.checks)).map(i, variables.checks[i]).filter(c,
+      !authorizer.group(c.group).resource(c.resource).namespace(c.ns).name(c.name).check(c.verb).allowed())
+  - name: denied3
+    expression: >-
+      [4, 5].filter(i, i < size(variables.checks)).map(i, variables.checks[i]).filter(c,
+      !authorizer.group(c.group).resource(c.resource).namespace(c.ns).name(c.name).check(c.verb).allowed())
+  - name: denied4
+    expression: >-
+      [6, 7].filter(i, i < size(variables.checks)).map(i, variables.checks[i]).filter(c,
+      !authorizer.group(c.group).resource(c.resource).namespace(c.ns).name(c.name).check(c.verb).allowed())
+  - name: denied5
+    expression: >-
+      [8, 9].filter(i, i < size(variables.checks)).map(i, variables.checks[i]).filter(c,
+      !authorizer.group(c.group).resource(c.resource).namespace(c.ns).name(c.name).check(c.verb).allowed())
+  - name: denied6
+    expression: >-
+      [10, 11].filter(i, i < size(variables.checks)).map(i, variables.checks[i]).filter(c,
+      !authorizer.group(c.group).resource(c.resource).namespace(c.ns).name(c.name).check(c.verb).allowed())
+  - name: denied7
+    expression: >-
+      [12, 13].filter(i, i < size(variables.checks)).map(i, variables.checks[i]).filter(c,
+      !authorizer.group(c.group).resource(c.resource).namespace(c.ns).name(c.name).check(c.verb).allowed())
+  - name: denied8
+    expression: >-
+      [14, 15].filter(i, i < size(variables.checks)).map(i, variables.checks[i]).filter(c,
+      !authorizer.group(c.group).resource(c.resource).namespace(c.ns).name(c.name).check(c.verb).allowed())
+  - name: denied9
+    expression: >-
+      [16, 17].filter(i, i < size(variables.checks)).map(i, variables.checks[i]).filter(c,
+      !authorizer.group(c.group).resource(c.resource).namespace(c.ns).name(c.name).check(c.verb).allowed())
+  - name: denied10
+    expression: >-
+      [18, 19].filter(i, i < size(variables.checks)).map(i, variables.checks[i]).filter(c,
+      !authorizer.group(c.group).resource(c.resource).namespace(c.ns).name(c.name).check(c.verb).allowed())
+  - name: denied11
+    expression: >-
+      [20, 21].filter(i, i < size(variables.checks)).map(i, variables.checks[i]).filter(c,
+      !authorizer.group(c.group).resource(c.resource).namespace(c.ns).name(c.name).check(c.verb).allowed())
+  - name: denied12
+    expression: >-
+      [22, 23].filter(i, i < size(variables.checks)).map(i, variables.checks[i]).filter(c,
+      !authorizer.group(c.group).resource(c.resource).namespace(c.ns).name(c.name).check(c.verb).allowed())
+  - name: denied
+    expression: >-
+      size(variables.checks) > 24 ? [] : (variables.denied1 + variables.denied2 + variables.denied3 + variables.denied4
+      + variables.denied5 + variables.denied6 + variables.denied7 + variables.denied8
+      + variables.denied9 + variables.denied10 + variables.denied11 + variables.denied12).map(c, c.rule)
   validations:
-  - expression: variables.everything || size(variables.namespaces) in [1, 2]
-    message: 'spec.namespaces: name the namespaces to restore, two at most; more, or all, take all rights in the cluster'
+  - expression: variables.everything || size(variables.namespaces) > 0 && size(variables.checks) <= 24
+    message: >-
+      spec.namespaces: name the namespaces to restore, at most 12, or 8 if the Namespace objects are updated; more, or all,
+      require all permissions in the cluster
     reason: Forbidden
-  - expression: >-
-      variables.everything
-      || variables.namespaces.all(n, authorizer.group('').resource('secrets').namespace(n).check('list').allowed())
+  - expression: "!('read' in variables.denied)"
     message: 'spec.namespaces: whoever restores what was in a namespace must be allowed to list its secrets'
     reason: Forbidden
-  - expression: >-
-      variables.everything
-      || variables.targets.all(n, authorizer.group('*').resource('*').namespace(n).check('*').allowed())
+  - expression: "!('write' in variables.denied)"
     message: >-
       spec.namespaces: whoever restores into a namespace must have all rights there, since a copy may have any roles and
       rolebindings there
     reason: Forbidden
-  - expression: >-
-      variables.everything
-      || (has(object.spec.conflictPolicies) && 'namespaces' in object.spec.conflictPolicies
-      ? object.spec.conflictPolicies['namespaces'] : object.spec.conflictPolicy) in ['Skip', 'Fail']
-      || variables.targets.all(n, authorizer.group('').resource('namespaces').name(n).check('update').allowed())
+  - expression: "!('update' in variables.denied)"
     message: >-
       spec.conflictPolicies: add {namespaces: Skip}, since whoever restores the labels of a namespace must be allowed to update it
     reason: Forbidden

@@ -77,7 +77,44 @@ public class BackupRun extends CustomResource<BackupRun.Spec, BackupRun.Status> 
             @JsonPropertyDescription(
                     "How often the operator stopped while it worked on the run. The third time fails the run.")
             @Nullable
-            Integer restarts) {
+            Integer restarts,
+
+            @JsonPropertyDescription(
+                    "Resources that were unavailable. The run is partial, and never expires a complete one.")
+            @Nullable
+            List<MissingResource> missing) {
+
+        /** One without missing resources. */
+        public Status(
+                @Nullable String progress,
+                @Nullable Instant startTime,
+                @Nullable Instant completionTime,
+                @Nullable Long objects,
+                @Nullable Long bytes,
+                @Nullable Long storedBytes,
+                @Nullable String revision,
+                @Nullable Long skew,
+                @Nullable Verification verification,
+                @Nullable Failure failure,
+                @Nullable Long unrestorable,
+                @Nullable List<UnrestorableObject> unrestorableObjects,
+                @Nullable Integer restarts) {
+            this(
+                    progress,
+                    startTime,
+                    completionTime,
+                    objects,
+                    bytes,
+                    storedBytes,
+                    revision,
+                    skew,
+                    verification,
+                    failure,
+                    unrestorable,
+                    unrestorableObjects,
+                    restarts,
+                    null);
+        }
 
         /** One without unrestorable objects and restarts. */
         public Status(
@@ -122,9 +159,17 @@ public class BackupRun extends CustomResource<BackupRun.Spec, BackupRun.Status> 
                     failure,
                     unrestorable,
                     unrestorableObjects,
-                    count == 0 ? null : count);
+                    count == 0 ? null : count,
+                    missing);
         }
     }
+
+    public record MissingResource(
+            @JsonPropertyDescription("Such as certificates.example.com, or *.example.com for a whole API group.")
+            String resource,
+
+            @JsonPropertyDescription("Why it could not be read.")
+            String cause) {}
 
     public record UnrestorableObject(
             @JsonPropertyDescription("Such as deployments.apps/shop/web.")

@@ -99,7 +99,7 @@ public class Restore extends CustomResource<Restore.Spec, Restore.Status> implem
             @JsonPropertyDescription("How many were changed or made again.") @Nullable
             Long updated,
 
-            @JsonPropertyDescription("How many were there already.") @Nullable
+            @JsonPropertyDescription("How many were there already, or are never restored.") @Nullable
             Long skipped,
 
             @JsonPropertyDescription("How many could not be restored.") @Nullable
@@ -117,7 +117,57 @@ public class Restore extends CustomResource<Restore.Spec, Restore.Status> implem
             @JsonPropertyDescription(
                     "How often the operator stopped while it worked on the Restore. The third time fails it.")
             @Nullable
-            Integer restarts) {
+            Integer restarts,
+
+            @JsonPropertyDescription("What needs attention although nothing failed, such as a changed node port,"
+                    + " a pending PVC or a filter that matches nothing: the first hundred.")
+            @Nullable
+            List<String> warnings) {
+
+        /** One without warnings. */
+        public Status(
+                @Nullable String progress,
+                @Nullable String run,
+                @Nullable Long total,
+                @Nullable Long created,
+                @Nullable Long updated,
+                @Nullable Long skipped,
+                @Nullable Long failed,
+                @Nullable List<Change> changes,
+                @Nullable Instant completionTime,
+                @Nullable Failure failure,
+                @Nullable Integer restarts) {
+            this(
+                    progress,
+                    run,
+                    total,
+                    created,
+                    updated,
+                    skipped,
+                    failed,
+                    changes,
+                    completionTime,
+                    failure,
+                    restarts,
+                    null);
+        }
+
+        /** The same with these warnings. */
+        public Status withWarnings(@Nullable List<String> all) {
+            return new Status(
+                    progress,
+                    run,
+                    total,
+                    created,
+                    updated,
+                    skipped,
+                    failed,
+                    changes,
+                    completionTime,
+                    failure,
+                    restarts,
+                    all == null || all.isEmpty() ? null : all);
+        }
 
         /** One without restarts. */
         public Status(
@@ -147,7 +197,8 @@ public class Restore extends CustomResource<Restore.Spec, Restore.Status> implem
                     changes,
                     completionTime,
                     failure,
-                    count == 0 ? null : count);
+                    count == 0 ? null : count,
+                    warnings);
         }
 
         /** While it goes on. */
@@ -165,7 +216,8 @@ public class Restore extends CustomResource<Restore.Spec, Restore.Status> implem
 
         /** The same after the end. */
         public Status completed(Instant time) {
-            return new Status(progress, run, total, created, updated, skipped, failed, changes, time, null, restarts);
+            return new Status(
+                    progress, run, total, created, updated, skipped, failed, changes, time, null, restarts, warnings);
         }
     }
 

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class BackupMeters {
 
     private static final String NAME = "davit.backup.";
-    private static final List<String> RESULTS = List.of("verified", "different", "failed", "written");
+    private static final List<String> RESULTS = List.of("verified", "partial", "different", "failed", "written");
 
     /** Each Backup is looked at once an hour; one that was not is gone, and has no numbers any more. */
     private static final Duration GONE = Duration.ofHours(3);
@@ -145,7 +145,10 @@ final class BackupMeters {
         if (status.failure() != null) {
             return "failed";
         }
-        return status.verification() == null ? "written" : status.verification().passed() ? "verified" : "different";
+        if (status.verification() != null && !status.verification().passed()) {
+            return "different";
+        }
+        return status.missing() != null ? "partial" : status.verification() == null ? "written" : "verified";
     }
 
     private static Tags tags(@Nullable String namespace, String backup) {

@@ -3,6 +3,7 @@ package io.davit.backup;
 import io.davit.backup.capture.Capture;
 import io.davit.backup.capture.Captured;
 import io.davit.backup.capture.UnsettledSnapshots;
+import io.davit.backup.content.Missing;
 import io.davit.backup.git.GitLocations;
 import io.davit.copies.Restarts;
 import io.davit.copies.Tries;
@@ -232,6 +233,12 @@ final class Copying {
             settleSnapshots(backup, writer.id(), Optional.empty()); // no earlier try can complete the run any more
             Captured captured =
                     copier.capture(backup, writer, doing -> progress.accept(RunStatus.of(doing, started, writer)));
+            Missing.of(captured.facts())
+                    .forEach(missing -> LOG.warn(
+                            "BackupRun {} is partial, without {}: {}",
+                            writer.id(),
+                            missing.resource(),
+                            missing.cause()));
             try {
                 return writer.commit(RunFacts.of(captured, run));
             } catch (RepositoryException e) {

@@ -8,6 +8,7 @@ import io.davit.operator.Progress;
 import io.davit.operator.Reported;
 import io.davit.operator.Stalled;
 import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import java.util.Optional;
 
 /** Brings back what was lost. */
@@ -46,6 +47,19 @@ public final class Restores {
             throw Restarts.notice(restarts.get());
         }
         return Optional.empty();
+    }
+
+    /** Present only if there are warnings. */
+    @Reported
+    Optional<Condition> warning(Restore resource, Optional<Restore.Status> restore) {
+        return restore.map(Restore.Status::warnings)
+                .map(warnings -> new ConditionBuilder()
+                        .withType("Warning")
+                        .withStatus("True")
+                        .withReason("NeedsAttention")
+                        .withMessage(
+                                warnings.getFirst() + (warnings.size() > 1 ? "; see status.warnings for more" : ""))
+                        .build());
     }
 
     @Reported

@@ -26,6 +26,8 @@ import org.jspecify.annotations.Nullable;
 /** Brings back what a Restore names, once. After a crash it goes on with the same run. */
 final class Restoring {
 
+    private static final int MAX_WARNINGS = 100;
+
     private final Locations locations;
     private final Copier copier;
     private final InstantSource clock;
@@ -91,41 +93,48 @@ final class Restoring {
         return before == null
                 ? new Restore.Status(progress, null, null, null, null, null, null, null, null, failure)
                 : new Restore.Status(
-                        progress,
-                        before.run(),
-                        before.total(),
-                        before.created(),
-                        before.updated(),
-                        before.skipped(),
-                        before.failed(),
-                        before.changes(),
-                        null,
-                        failure);
+                                progress,
+                                before.run(),
+                                before.total(),
+                                before.created(),
+                                before.updated(),
+                                before.skipped(),
+                                before.failed(),
+                                before.changes(),
+                                null,
+                                failure)
+                        .withWarnings(before.warnings());
     }
 
     /** With what earlier calls have restored: else a command would run again, over newer data, after the next interruption. */
     static Restore.Status keeping(Restore.@Nullable Status before, Restore.Status status) {
+        List<String> warnings = Stream.concat(Stream.ofNullable(before), Stream.of(status))
+                .flatMap(each -> Stream.ofNullable(each.warnings()).flatMap(List::stream))
+                .distinct()
+                .limit(MAX_WARNINGS)
+                .toList();
         Map<String, Change> changes = new LinkedHashMap<>();
         Stream.ofNullable(before)
                 .flatMap(each -> Stream.ofNullable(each.changes()).flatMap(List::stream))
                 .filter(change -> change.action().equals("Restored"))
                 .forEach(change -> changes.put(change.object(), change));
         if (changes.isEmpty()) {
-            return status;
+            return status.withWarnings(warnings);
         }
         Stream.ofNullable(status.changes())
                 .flatMap(List::stream)
                 .forEach(change -> changes.merge(
                         change.object(), change, (old, now) -> now.action().equals("Skipped") ? old : now));
         return new Restore.Status(
-                status.progress(),
-                status.run(),
-                status.total(),
-                status.created(),
-                status.updated(),
-                status.skipped(),
-                status.failed(),
-                List.copyOf(changes.values()));
+                        status.progress(),
+                        status.run(),
+                        status.total(),
+                        status.created(),
+                        status.updated(),
+                        status.skipped(),
+                        status.failed(),
+                        List.copyOf(changes.values()))
+                .withWarnings(warnings);
     }
 
     private Restore.Status restoreNow(Restore restore, Consumer<Restore.Status> listener) {

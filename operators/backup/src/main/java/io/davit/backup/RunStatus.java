@@ -1,6 +1,7 @@
 package io.davit.backup;
 
 import io.davit.backup.capture.Capture;
+import io.davit.backup.content.Missing;
 import io.davit.crds.backup.BackupRun;
 import io.davit.crds.backup.BackupRun.Status;
 import io.davit.crds.backup.Failure;
@@ -38,7 +39,7 @@ final class RunStatus {
     /** After the end. */
     static Status of(Run copy) {
         return of(
-                summary(copy) + fileWarnings(copy),
+                summary(copy) + (copy.isPartial() ? ", " + Missing.summary(Missing.of(copy)) : "") + fileWarnings(copy),
                 copy,
                 copy.verification().map(Verification::time).orElse(copy.completed()));
     }
@@ -62,7 +63,8 @@ final class RunStatus {
                                 .map(each -> new BackupRun.UnrestorableObject(each.object(), each.cause()))
                                 .toList())
                         .orElse(null),
-                null);
+                null,
+                copy.isPartial() ? Missing.of(copy) : null);
     }
 
     private static BackupRun.Verification of(Verification test) {
@@ -94,11 +96,12 @@ final class RunStatus {
         return status != null && (status.failure() != null || status.completionTime() != null);
     }
 
-    /** Whether its copy is as good as it can be known to be: files have no test. */
+    /** Whether its backup is complete, and verified unless it is in Git. */
     static boolean isGood(BackupRun run) {
         Status status = run.getStatus();
         return status != null
                 && status.failure() == null
+                && status.missing() == null
                 && status.completionTime() != null
                 && (status.verification() == null || status.verification().passed());
     }
@@ -124,9 +127,10 @@ final class RunStatus {
             return condition("Unknown", "Progressing", "The copy was not restored for a test yet");
         }
         boolean partial = status != null && status.unrestorable() != null;
+        boolean missing = status != null && status.missing() != null;
         return condition(
                 test.passed() ? "True" : "False",
-                !test.passed() ? "Different" : partial ? "PartlyRestored" : "Restored",
+                !test.passed() ? "Different" : missing ? "Partial" : partial ? "PartlyRestored" : "Restored",
                 "%s, at %s".formatted(test.message(), test.time()));
     }
 

@@ -6,6 +6,9 @@ import io.davit.crds.Manifests;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -70,6 +73,7 @@ class AccessPolicyTest {
         server = new TestServer("alice", "bob", "carl", "dora");
         server.create(server.admin(), TEAM.formatted("a", "alice"));
         server.create(server.admin(), TEAM.formatted("b", "bob"));
+        names(24).forEach(name -> server.create(server.admin(), TEAM.formatted(name, "alice")));
         server.create(server.admin(), APPRENTICE);
         server.create(server.admin(), KEEPER);
         server.create(server.admin(), Manifests.ofAccess(BackupOperators.class));
@@ -131,7 +135,7 @@ class AccessPolicyTest {
             Restore        | {backup: nightly}                                                       | name the namespaces
             Restore        | {backup: b/nightly, namespaces: [b], namespaceMapping: {b: a}}          | list its secrets
             Restore        | {backup: nightly, namespaces: [a], namespaceMapping: {a: b}}            | all rights there
-            Restore        | {backup: nightly, namespaces: [a, b, c]}                                | two at most
+            Restore        | {backup: nightly, namespaces: [a, b, c]}                                | list its secrets
             Restore        | {backup: nightly, namespaces: [a], conflictPolicy: Update}              | {namespaces: Skip}
             Restore        | {backup: n, namespaces: [a], conflictPolicy: Update, conflictPolicies: {namespaces: Skip}} | -
             BackupLocation | {directory: {path: x}}                                                  | -
@@ -148,6 +152,46 @@ class AccessPolicyTest {
             assertThat(refusal(alice, kind, spec)).contains(refusal);
         }
         assertThat(refusal(server.admin(), kind, spec)).isEmpty();
+    }
+
+    private static List<String> names(int count) {
+        return IntStream.range(0, count).mapToObj(i -> "team-" + i).toList();
+    }
+
+    private static String sources(List<String> namespaces, String source) {
+        return "{sources: %s}"
+                .formatted(namespaces.stream().map(source::formatted).toList());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            24 | {namespaces: [%s]}                                                           | secrets of each
+            24 | {volume: {namespace: %1$s, claimName: a}}, {volume: {namespace: %1$s, claimName: b}} | create pods in
+            12 | {command: {namespace: %s, name: db, image: db, dump: [env]}}                 | pods/exec
+            """)
+    void checksEveryNamespaceOfABackup(int limit, String source, String refusal) {
+        assertThat(refusal(alice, "Backup", sources(names(limit), source))).isEmpty();
+        assertThat(refusal(alice, "Backup", sources(names(limit + 1), source))).contains("at most 24");
+        for (int i = 0; i < limit; i++) {
+            List<String> namespaces = new ArrayList<>(names(limit));
+            namespaces.set(i, "b");
+            assertThat(refusal(alice, "Backup", sources(namespaces, source))).contains(refusal);
+        }
+    }
+
+    @Test
+    void checksEveryNamespaceOfARestore() {
+        String spec = "{backup: nightly, namespaces: %s, namespaceMapping: {%s}}";
+        assertThat(refusal(alice, "Restore", spec.formatted(names(12), ""))).isEmpty();
+        assertThat(refusal(alice, "Restore", spec.formatted(names(13), ""))).contains("at most 12");
+        for (int i = 0; i < 12; i++) {
+            List<String> namespaces = new ArrayList<>(names(12));
+            assertThat(refusal(alice, "Restore", spec.formatted(namespaces, namespaces.get(i) + ": b")))
+                    .contains("all rights there");
+            namespaces.set(i, "b");
+            assertThat(refusal(alice, "Restore", spec.formatted(namespaces, "b: a")))
+                    .contains("list its secrets");
+        }
     }
 
     /** A copy of one's own may have a RoleBinding to any ClusterRole. */

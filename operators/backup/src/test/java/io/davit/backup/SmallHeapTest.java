@@ -70,7 +70,7 @@ final class SmallHeapTest {
             }
             assertThat(Files.readString(log))
                     .containsPattern("(?m)^6[0-9] objects are restored as they were$")
-                    .contains("restored 0 of 6");
+                    .containsPattern("restored (6[0-9]) of \\1 objects");
         }
     }
 

@@ -1,5 +1,6 @@
 package io.davit.app;
 
+import io.davit.backup.content.Missing;
 import io.davit.backup.inspection.RunFiles;
 import io.davit.backup.restore.Restoration;
 import io.davit.crds.backup.Restore;
@@ -88,6 +89,9 @@ final class BackupRestoreCommand implements Callable<Integer> {
             try (RunReader reader = repository.read(found.id())) {
                 if (files != null) {
                     out.printf("Wrote %,d files into %s%n", RunFiles.write(reader, files), files);
+                    if (found.isPartial()) {
+                        out.println("Warning: the backup is " + Missing.summary(Missing.of(found)));
+                    }
                     out.flush();
                     return ExitCode.OK;
                 }
@@ -121,6 +125,8 @@ final class BackupRestoreCommand implements Callable<Integer> {
                 out.println(change.action() + " " + change.object()
                         + (change.detail() == null ? "" : ": " + change.detail()));
             }
+            Objects.requireNonNullElse(status.warnings(), List.<String>of())
+                    .forEach(warning -> out.println("Warning: " + warning));
             out.println(status.progress());
             out.flush();
             return status.failed() == null || status.failed() == 0 ? ExitCode.OK : ExitCode.SOFTWARE;

@@ -28,7 +28,7 @@ final class RunTable {
                 Long.toString(run.entries()),
                 TextTable.size(run.bytes()),
                 TextTable.size(run.storedBytes()),
-                run.verification().map(RunTable::result).orElse("not tried"));
+                run.verification().map(RunTable::result).orElse("not tried") + (run.isPartial() ? " (partial)" : ""));
     }
 
     private static String result(Verification verification) {

@@ -23,6 +23,14 @@ public record Run(
         ObjectNode facts,
         Optional<Verification> verification) {
 
+    /** The fact that names what the writer could not read. */
+    public static final String MISSING = "missing";
+
+    /** Whether the run lacks part of what it was meant to contain. */
+    public boolean isPartial() {
+        return !facts.path(MISSING).isEmpty();
+    }
+
     public boolean isVerified() {
         return verification.filter(Verification::passed).isPresent();
     }

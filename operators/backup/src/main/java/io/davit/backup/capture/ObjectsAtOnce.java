@@ -2,11 +2,13 @@ package io.davit.backup.capture;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.davit.backup.capture.Revisions.Outdated;
+import io.davit.backup.content.Missing;
 import io.davit.backup.content.ObjectJson;
 import io.davit.backup.content.ObjectPath;
 import io.davit.backup.content.ResourceNames;
 import io.davit.copies.BackupException;
 import io.davit.crds.backup.Backup.Source;
+import io.davit.crds.backup.BackupRun.MissingResource;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.discovery.Discovery;
 import io.davit.operator.runtime.discovery.ServerResource;
@@ -44,7 +46,12 @@ final class ObjectsAtOnce {
     }
 
     /** @param definitions of all custom resources */
-    private record Moment(String revision, List<Listed> lists, Optional<Listed> definitions, Set<String> extensions) {}
+    private record Moment(
+            String revision,
+            List<Listed> lists,
+            Optional<Listed> definitions,
+            Set<String> extensions,
+            List<MissingResource> missing) {}
 
     Captured copy(List<Source> sources, String home, RunWriter run, Consumer<String> progress) {
         if (sources.isEmpty()) {
@@ -63,13 +70,22 @@ final class ObjectsAtOnce {
 
     private static Captured copy(Moment moment, List<Source> sources, RunWriter run, Consumer<String> progress) {
         Map<String, Long> counts = write(moment, run, progress);
-        refuseEmpty(sources, counts.keySet());
-        return Captured.of(
+        if (counts.isEmpty() && !moment.missing().isEmpty()) {
+            MissingResource first = moment.missing().getFirst();
+            throw new BackupException(
+                    "Unreadable", "%s are unavailable: %s".formatted(first.resource(), first.cause()));
+        }
+        if (moment.missing().isEmpty()) {
+            refuseEmpty(sources, counts.keySet());
+        }
+        Captured captured = Captured.of(
                 moment.revision(),
                 Stream.concat(moment.lists().stream(), moment.definitions().stream())
                         .toList(),
                 moment.extensions(),
                 counts);
+        moment.missing().forEach(missing -> Missing.record(captured.facts(), missing));
+        return captured;
     }
 
     /** Empty if the revision became outdated; never on the last attempt. */
@@ -79,7 +95,7 @@ final class ObjectsAtOnce {
         String revision = revisions.present();
         Discovery discovery = Discovery.read(api);
         List<ServerResource> served = discovery.resources();
-        sources.forEach(source -> Selection.refuseUndiscovered(source, discovery));
+        sources.forEach(source -> Selection.refuseUnknown(source, discovery));
         List<ListPart> parts = sources.stream()
                 .flatMap(source -> Selection.of(source, home, served).stream())
                 .distinct()
@@ -90,7 +106,11 @@ final class ObjectsAtOnce {
             Optional<Listed> definitions = definitions(revisions, sources, served, revision, !last);
             if (last || definitions.stream().allMatch(list -> Definitions.areServed(list, served))) {
                 refuseMissingNamespaces(lists);
-                return Optional.of(new Moment(revision, lists, definitions, extensions(served)));
+                List<MissingResource> missing = Stream.concat(
+                                sources.stream().flatMap(source -> Selection.undiscovered(source, discovery).stream()),
+                                revisions.missing().stream())
+                        .toList();
+                return Optional.of(new Moment(revision, lists, definitions, extensions(served), missing));
             }
         } catch (Outdated e) {
             progress.accept("begins again, since " + e.getMessage());

@@ -1,14 +1,19 @@
 package io.davit.backup.capture;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.davit.backup.content.Extensions;
 import io.davit.backup.content.ObjectPath;
 import io.davit.backup.content.SpooledList;
 import io.davit.copies.BackupException;
+import io.davit.crds.backup.BackupRun.MissingResource;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.repository.Spool;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.Gatherers;
 
 /**
@@ -32,6 +37,7 @@ final class Revisions {
 
     private final ApiClient api;
     private final Spool spool;
+    private final Map<String, MissingResource> missing = new ConcurrentSkipListMap<>();
 
     /** @param spool holds the lists that are read */
     Revisions(ApiClient api, Spool spool) {
@@ -57,34 +63,52 @@ final class Revisions {
                 .asText();
     }
 
+    /** The resources that {@link #read} has left out because they are unavailable. */
+    List<MissingResource> missing() {
+        return List.copyOf(missing.values());
+    }
+
     /**
      * @param strict whether an outdated revision is an {@link Outdated}; otherwise such lists are read at their own
      */
     List<Listed> read(List<ListPart> parts, String revision, boolean strict) {
         return parts.stream()
                 .gather(Gatherers.mapConcurrent(AT_ONCE, part -> read(part, revision, strict)))
+                .flatMap(Optional::stream)
                 .toList();
     }
 
-    private Listed read(ListPart part, String revision, boolean strict) {
+    private Optional<Listed> read(ListPart part, String revision, boolean strict) {
+        String resource = ObjectPath.resource(part.resource());
+        if (missing.containsKey(resource)) {
+            // Each further namespace could take another timeout.
+            return Optional.empty();
+        }
         try {
-            return pages(part, "resourceVersionMatch=Exact&resourceVersion=" + ListPart.encoded(revision));
+            return Optional.of(pages(part, "resourceVersionMatch=Exact&resourceVersion=" + ListPart.encoded(revision)));
         } catch (KubernetesClientException e) {
-            if (strict && (OUTDATED.contains(e.getCode()) || e.getCode() >= 500)) {
-                throw new Outdated(part, e);
+            if (!strict || !(OUTDATED.contains(e.getCode()) || e.getCode() >= 500)) {
+                return own(part);
             }
-            return own(part);
+            if (Extensions.isUnavailable(resource, e) && own(part).isEmpty()) {
+                return Optional.empty();
+            }
+            throw new Outdated(part, e);
         }
     }
 
-    /** The list at a revision of its own, which all its pages have. */
-    private Listed own(ListPart part) {
+    /** The list at a revision of its own, which all its pages have; empty if its resource is unavailable. */
+    private Optional<Listed> own(ListPart part) {
+        String resource = ObjectPath.resource(part.resource());
         for (int attempt = 1; ; attempt++) {
             try {
-                return pages(part, "");
+                return Optional.of(pages(part, ""));
             } catch (KubernetesClientException e) {
+                if (Extensions.isUnavailable(resource, e)) {
+                    missing.putIfAbsent(resource, new MissingResource(resource, String.valueOf(e.getMessage())));
+                    return Optional.empty();
+                }
                 if (e.getCode() != GONE || attempt == TRIES) {
-                    String resource = ObjectPath.resource(part.resource());
                     throw new BackupException(
                             "Unreadable",
                             "%s cannot be listed: %s. Repair what serves them, or name %s in excludedResources"

@@ -4,6 +4,7 @@ import io.davit.backup.content.ObjectPath;
 import io.davit.backup.content.ResourceNames;
 import io.davit.copies.BackupException;
 import io.davit.crds.backup.Backup.Source;
+import io.davit.crds.backup.BackupRun.MissingResource;
 import io.davit.operator.runtime.discovery.Discovery;
 import io.davit.operator.runtime.discovery.ServerResource;
 import io.davit.operator.runtime.match.SelectorText;
@@ -28,7 +29,6 @@ final class Selection {
      */
     static List<ListPart> of(Source source, String home, List<ServerResource> served) {
         ResourceNames names = ResourceNames.of(source.resources(), source.excludedResources());
-        refuseUnknown(names, served);
         String labels = labels(source.selector());
         List<ListPart> parts = new ArrayList<>();
         for (ServerResource resource : served) {
@@ -62,26 +62,39 @@ final class Selection {
         return source.namespaces() == null || source.namespaces().isEmpty() ? List.of(home) : source.namespaces();
     }
 
-    /** What an extension server has would be missing from the copy while it is down. */
-    static void refuseUndiscovered(Source source, Discovery discovery) {
+    /** The API groups of a source whose extension API server is unavailable, so that their resources are unknown. */
+    static List<MissingResource> undiscovered(Source source, Discovery discovery) {
         ResourceNames names = ResourceNames.of(source.resources(), source.excludedResources());
-        discovery.failed().keySet().forEach(version -> {
-            String group = version.substring(0, version.indexOf('/'));
+        List<MissingResource> missing = new ArrayList<>();
+        for (String version : discovery.failed().keySet()) {
+            String group = group(version);
             boolean known =
                     discovery.resources().stream().anyMatch(each -> each.group().equals(group));
-            if (!known && !LeftOut.isGroup(group) && names.contain("*." + group)) {
-                throw new BackupException(
-                        "Unreadable",
-                        "%s cannot be discovered: repair what serves it, or name *.%s in excludedResources"
-                                .formatted(version, group));
+            boolean wanted = names.contain("*." + group)
+                    || names.only().stream().anyMatch(name -> isOfGroup(name, group) && names.contain(name));
+            if (!known && wanted && !LeftOut.isGroup(group)) {
+                missing.add(new MissingResource(
+                        "*." + group, "%s cannot be discovered: check its APIService".formatted(version)));
             }
-        });
+        }
+        return missing;
     }
 
-    private static void refuseUnknown(ResourceNames names, List<ServerResource> served) {
-        List<String> unknown = names.only().stream()
-                .filter(name -> served.stream()
+    private static String group(String groupVersion) {
+        return groupVersion.substring(0, groupVersion.indexOf('/'));
+    }
+
+    private static boolean isOfGroup(String name, String group) {
+        return ResourceNames.matches("*." + group, name);
+    }
+
+    /** Rejects a misspelled resource. One of an API group that cannot be discovered may exist. */
+    static void refuseUnknown(Source source, Discovery discovery) {
+        List<String> unknown = ResourceNames.of(source.resources(), null).only().stream()
+                .filter(name -> discovery.resources().stream()
                         .noneMatch(resource -> ResourceNames.matches(name, ObjectPath.resource(resource))))
+                .filter(name -> undiscovered(source, discovery).stream()
+                        .noneMatch(missing -> ResourceNames.matches(missing.resource(), name)))
                 .toList();
         if (!unknown.isEmpty()) {
             throw new BackupException(

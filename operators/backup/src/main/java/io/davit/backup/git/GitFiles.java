@@ -1,10 +1,13 @@
 package io.davit.backup.git;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.davit.backup.content.Missing;
 import io.davit.backup.content.ObjectJson;
 import io.davit.backup.content.ObjectPath;
+import io.davit.backup.content.ResourceNames;
 import io.davit.copies.BackupException;
 import io.davit.crds.backup.BackupLocation;
+import io.davit.crds.backup.BackupRun.MissingResource;
 import io.davit.operator.runtime.api.KubernetesJson;
 import io.davit.repository.RepositoryException;
 import io.davit.repository.RepositoryException.Reason;
@@ -166,7 +169,7 @@ public final class GitFiles implements RunWriter {
         try (ObjectInserter inserter = repository.newObjectInserter();
                 RevWalk commits = new RevWalk(repository)) {
             RevCommit before = parent == null ? null : commits.parseCommit(parent);
-            ObjectId tree = tree(repository, before).writeTree(inserter);
+            ObjectId tree = tree(repository, before, Missing.of(facts)).writeTree(inserter);
             if (before == null || !AnyObjectId.isEqual(before.getTree(), tree)) {
                 ObjectId commit = inserter.insert(commit(tree, parent));
                 inserter.flush();
@@ -178,8 +181,9 @@ public final class GitFiles implements RunWriter {
         return new Run(id, started, clock.instant(), files.size(), bytes(), 0, facts, Optional.empty());
     }
 
-    /** What was there, but for the Backup's own folder. */
-    private DirCache tree(Repository repository, @Nullable RevCommit before) throws IOException {
+    /** What was there, but for the Backup's own folder, where only the files of missing resources stay. */
+    private DirCache tree(Repository repository, @Nullable RevCommit before, List<MissingResource> missing)
+            throws IOException {
         DirCache index = DirCache.newInCore();
         DirCacheBuilder builder = index.builder();
         if (before != null) {
@@ -187,8 +191,9 @@ public final class GitFiles implements RunWriter {
                 walk.addTree(before.getTree());
                 walk.setRecursive(true);
                 while (walk.next()) {
-                    if (!walk.getPathString().startsWith(folder + "/")) {
-                        builder.add(entry(walk.getPathString(), walk.getFileMode(0), walk.getObjectId(0)));
+                    String path = walk.getPathString();
+                    if (!path.startsWith(folder + "/") || (!files.containsKey(path) && isOf(missing, path))) {
+                        builder.add(entry(path, walk.getFileMode(0), walk.getObjectId(0)));
                     }
                 }
             }
@@ -196,6 +201,13 @@ public final class GitFiles implements RunWriter {
         files.forEach((path, blob) -> builder.add(entry(path, FileMode.REGULAR_FILE, blob)));
         builder.finish();
         return index;
+    }
+
+    /** The directory of a file is named after its resource. */
+    private static boolean isOf(List<MissingResource> missing, String file) {
+        String directory = file.substring(0, file.lastIndexOf('/'));
+        String resource = directory.substring(directory.lastIndexOf('/') + 1);
+        return missing.stream().anyMatch(each -> ResourceNames.matches(each.resource(), resource));
     }
 
     private static DirCacheEntry entry(String path, FileMode mode, ObjectId content) {

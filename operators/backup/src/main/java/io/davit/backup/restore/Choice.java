@@ -61,11 +61,9 @@ record Choice(
      * <p>Backups and the like are left out where namespaces are named: the policies would ask for the operator's rights, not the user's.
      */
     boolean wants(ObjectPath object) {
-        String namespace = object.resource().equals(NAMESPACES) ? object.name() : object.namespace();
         return names.contain(object.resource())
                 && (namespaces.isEmpty()
-                        || (namespace != null
-                                && namespaces.contains(namespace)
+                        || (namespaces.contains(namespaceOf(object))
                                 && !object.group().equals(OWN_GROUP)));
     }
 
@@ -88,6 +86,13 @@ record Choice(
                 .properties()
                 .forEach(label -> labels.put(label.getKey(), label.getValue().asText()));
         return selector == null || Selectors.match(selector, labels);
+    }
+
+    /** The namespace of an object, or the name of a Namespace; empty for other cluster-scoped objects. */
+    static String namespaceOf(ObjectPath object) {
+        return object.resource().equals(NAMESPACES)
+                ? object.name()
+                : Objects.requireNonNullElse(object.namespace(), "");
     }
 
     /** Where an object is restored to. */

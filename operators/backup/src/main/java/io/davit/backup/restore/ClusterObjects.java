@@ -2,6 +2,7 @@ package io.davit.backup.restore;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.davit.backup.content.Extensions;
 import io.davit.backup.content.ObjectJson;
 import io.davit.backup.content.ObjectPage;
 import io.davit.backup.content.ObjectPath;
@@ -23,7 +24,6 @@ final class ClusterObjects {
 
     static final int NOT_FOUND = 404;
     static final int CONFLICT = 409;
-    static final int INVALID = 422;
 
     private static final String JSON = "application/json";
     private static final String MERGE = "application/merge-patch+json";
@@ -33,6 +33,7 @@ final class ClusterObjects {
     private final ApiClient api;
     private final String dryRun;
     private final Map<String, Boolean> versions = new ConcurrentHashMap<>();
+    private final Map<String, KubernetesClientException> unavailable = new ConcurrentHashMap<>();
     private volatile Map<String, ServerResource> served = Map.of();
 
     ClusterObjects(ApiClient api, boolean dryRun) {
@@ -46,6 +47,7 @@ final class ClusterObjects {
         Map<String, ServerResource> found = new HashMap<>();
         Discovery.read(api).resources().forEach(each -> found.put(ObjectPath.resource(each), each));
         served = found;
+        unavailable.clear();
     }
 
     boolean serves(String resource) {
@@ -94,21 +96,49 @@ final class ClusterObjects {
         }
     }
 
-    /** Whether the very object that a reference means is there. */
-    boolean isOwner(JsonNode reference, ObjectPath dependent) {
-        String apiVersion = reference.path("apiVersion").asText();
+    /** As {@link #get}, but once a resource is unavailable, it fails without a request until the next {@link #discover}. */
+    Optional<ObjectNode> getIfAvailable(ObjectPath object) {
+        KubernetesClientException known = unavailable.get(object.resource());
+        if (known != null) {
+            throw known;
+        }
+        try {
+            return get(object);
+        } catch (KubernetesClientException e) {
+            if (Extensions.isUnavailable(object.resource(), e)) {
+                unavailable.put(object.resource(), e);
+            }
+            throw e;
+        }
+    }
+
+    Optional<ServerResource> resource(String apiVersion, String kind) {
         String group = apiVersion.contains("/") ? apiVersion.substring(0, apiVersion.indexOf('/')) : "";
         return served.values().stream()
-                .filter(resource -> resource.group().equals(group)
-                        && resource.kind().equals(reference.path("kind").asText()))
-                .findFirst()
+                .filter(resource ->
+                        resource.group().equals(group) && resource.kind().equals(kind))
+                .findFirst();
+    }
+
+    /** Whether the very object that a reference means is known to exist. */
+    boolean isOwner(JsonNode reference, ObjectPath dependent) {
+        Optional<ObjectPath> owner = resource(
+                        reference.path("apiVersion").asText(),
+                        reference.path("kind").asText())
                 .map(resource -> ObjectPath.of(
                         resource,
                         resource.namespaced() ? dependent.namespace() : null,
-                        reference.path("name").asText()))
-                .flatMap(this::get)
-                .filter(owner -> uid(owner).equals(reference.path("uid").asText()))
-                .isPresent();
+                        reference.path("name").asText()));
+        try {
+            return owner.flatMap(this::getIfAvailable)
+                    .filter(found -> uid(found).equals(reference.path("uid").asText()))
+                    .isPresent();
+        } catch (KubernetesClientException e) {
+            if (Extensions.isUnavailable(owner.orElseThrow().resource(), e)) {
+                return false;
+            }
+            throw e;
+        }
     }
 
     ObjectNode create(ObjectPath object, ObjectNode body) {

@@ -5,21 +5,28 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.backup.content.Differences;
 import io.davit.backup.content.ObjectJson;
 import io.davit.backup.content.ObjectPath;
+import io.davit.copies.BackupException;
 import io.davit.repository.Entry;
 import io.davit.repository.RunReader;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** The objects of a run, as they are sent to the cluster and compared with what is there. */
 final class Contents {
 
-    private static final String METADATA = "metadata";
+    private static final int NAMED = 5;
 
     private final RunReader run;
     private final Choice choice;
+    private final ClusterObjects cluster;
+    private final NamespaceMapping mapping;
 
-    Contents(RunReader run, Choice choice) {
+    Contents(RunReader run, Choice choice, ClusterObjects cluster) {
         this.run = run;
         this.choice = choice;
+        this.cluster = cluster;
+        this.mapping = new NamespaceMapping(choice.mapping());
     }
 
     /** As it was when it was copied. */
@@ -27,33 +34,54 @@ final class Contents {
         return ObjectJson.read(entry.path(), run.read(entry));
     }
 
-    /** Without what the cluster sets itself, in its new namespace. The addresses of a Service are there still: they may be free. */
-    ObjectNode wanted(Planned planned) {
+    /**
+     * Without what the cluster sets itself, in its new namespace. The addresses of a Service are there still: they may be free.
+     *
+     * @param warnings receives what ties a mapped object to the original
+     */
+    ObjectNode wanted(Planned planned, Consumer<String> warnings) {
         ObjectNode object = read(planned.entry());
         String resource = planned.from().resource();
+        // A Released PV keeps the UID in its claimRef: without it, the next PVC of that name would get its data.
+        boolean released = resource.equals(VolumeBinding.VOLUMES) && VolumeBinding.isReleased(object);
         tidy(resource, object);
-        move(planned.from(), object);
-        if (resource.equals("services")) {
+        if (released || resource.equals("services")) {
             object.set("spec", read(planned.entry()).withObject("/spec"));
+        }
+        List<String> shared = move(planned.from(), object);
+        if (!shared.isEmpty()) {
+            warnings.accept("the copy of the Helm release omits what belongs to the original: " + first(shared));
+        }
+        List<String> references =
+                choice.mapping().isEmpty() ? List.of() : mapping.remainingReferences(resource, object);
+        if (!references.isEmpty()) {
+            warnings.accept("still refers to the original namespace in " + first(references));
         }
         return object;
     }
 
-    /** The PersistentVolume that a claim had; empty for none, and for other kinds. */
-    String volumeOf(Planned planned) {
-        return planned.from().resource().equals("persistentvolumeclaims")
-                ? read(planned.entry()).path("spec").path("volumeName").asText()
-                : "";
+    private static String first(List<String> names) {
+        return names.size() <= NAMED
+                ? String.join(", ", names)
+                : "%s and %d more".formatted(String.join(", ", names.subList(0, NAMED)), names.size() - NAMED);
     }
 
-    /** The fields that differ between the copy and an object that is there. Owners are compared by themselves. */
+    /** The fields that differ between the copy and an object that is there. Owners, and the PVC of a PV, are not compared. */
     List<String> differences(ObjectPath from, JsonNode copy, JsonNode present) {
         ObjectNode one = copy.deepCopy();
         ObjectNode other = present.deepCopy();
         tidy(from.resource(), one);
-        move(from, one);
+        try {
+            move(from, one);
+        } catch (BackupException e) {
+            return List.of(String.valueOf(e.getMessage()));
+        }
         tidy(from.resource(), other);
         other.set("apiVersion", one.get("apiVersion"));
+        if (from.resource().equals(VolumeBinding.VOLUMES)) {
+            one.withObject("/spec").remove("claimRef");
+            other.withObject("/spec").remove("claimRef");
+        }
         return Differences.between(one, other, from.resource().equals("secrets"));
     }
 
@@ -65,30 +93,27 @@ final class Contents {
         }
     }
 
-    private void move(ObjectPath from, ObjectNode object) {
-        ObjectNode metadata = object.withObject("/" + METADATA);
+    /**
+     * Objects outside the mapped namespaces are shared with the original and stay as they are, except that a PV follows its PVC.
+     *
+     * @return the objects that were removed from a Helm release
+     */
+    private List<String> move(ObjectPath from, ObjectNode object) {
+        List<String> removed = new ArrayList<>();
         ObjectPath to = choice.target(from);
+        if (!to.equals(from)
+                || mapping.moves(object.at("/spec/claimRef/namespace").asText())) {
+            mapping.apply(from.resource(), object);
+        }
+        ObjectNode metadata = object.withObject("/metadata");
         if (to.namespace() != null) {
             metadata.put("namespace", to.namespace());
         }
         metadata.put("name", to.name());
-        if (choice.mapping().isEmpty()) {
-            return;
+        if (!to.equals(from) && HelmRelease.isRecord(from.resource(), object)) {
+            HelmRelease.move(
+                    from.resource(), object, mapping, new HelmManifest(mapping, cluster::resource, removed::add));
         }
-        if (from.resource().equals("namespaces")
-                && metadata.path("labels") instanceof ObjectNode labels
-                && labels.has("kubernetes.io/metadata.name")) {
-            labels.put("kubernetes.io/metadata.name", to.name());
-        }
-        if (from.resource().equals("rolebindings.rbac.authorization.k8s.io")) {
-            object.path("subjects").forEach(subject -> mapNamespace(subject));
-        }
-        mapNamespace(object.path("spec").path("claimRef"));
-    }
-
-    private void mapNamespace(JsonNode reference) {
-        if (reference instanceof ObjectNode changed && changed.has("namespace")) {
-            changed.put("namespace", choice.mapped(changed.path("namespace").asText()));
-        }
+        return removed.stream().distinct().toList();
     }
 }

@@ -7,7 +7,8 @@ import java.util.Set;
 final class Ended {
 
     private static final Set<String> PHASES = Set.of("Succeeded", "Failed");
-    private static final Set<String> OUTCOMES = Set.of("Complete", "Failed");
+    private static final Set<String> OUTCOMES = Set.of("Complete", "Failed", "SuccessCriteriaMet", "FailureTarget");
+    private static final String RAN = "it had ended, and would run again";
 
     private Ended() {}
 
@@ -25,18 +26,30 @@ final class Ended {
                 }
                 boolean ended =
                         PHASES.contains(copy.path("status").path("phase").asText());
-                yield ended ? "it had ended, and would run again" : "";
+                yield ended ? RAN : "";
             }
             case "jobs.batch" -> {
                 for (JsonNode condition : copy.path("status").path("conditions")) {
                     if (OUTCOMES.contains(condition.path("type").asText())
                             && condition.path("status").asText().equals("True")) {
-                        yield "it had ended, and would run again";
+                        yield RAN;
                     }
                 }
                 yield "";
             }
+            // Also if it was still running: it has probably ended since.
+            case "restores.davit.io", "backupruns.davit.io", "etcdrestores.davit.io", "etcdsnapshots.davit.io" ->
+                "it runs once, and would run again";
+            case "pipelineruns.tekton.dev", "taskruns.tekton.dev" -> ifSet(copy, "completionTime");
+            case "backups.velero.io", "restores.velero.io" -> ifSet(copy, "completionTimestamp");
+            case "workflows.argoproj.io" -> ifSet(copy, "finishedAt");
+            case "persistentvolumes" ->
+                VolumeBinding.isReleased(copy) && !VolumeBinding.isRetained(copy) ? "it was being reclaimed" : "";
             default -> "";
         };
+    }
+
+    private static String ifSet(JsonNode copy, String statusField) {
+        return copy.path("status").hasNonNull(statusField) ? RAN : "";
     }
 }

@@ -12,41 +12,57 @@ import io.davit.backup.restore.Tally.Done;
 import io.davit.copies.BackupException;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /** Restores single objects as they were planned. */
 final class ObjectWriter {
 
     private static final Set<Integer> TRANSIENT = Set.of(0, 429, 500, 502, 503, 504);
     private static final int TRIES = 3;
+    private static final String SERVICES = "services";
 
     /** Parts of specs that cannot be changed, and that a copy has lost or has from another cluster. */
     private static final Map<String, List<String>> IMMUTABLE = Map.of(
             "pods", List.of("nodeName", "affinity", "topologySpreadConstraints", "ephemeralContainers"),
             "persistentvolumeclaims", List.of("volumeName", "dataSource", "dataSourceRef"),
+            // A PV stays with its PVC, and the old reclaim policy could delete its data.
+            "persistentvolumes", List.of("claimRef", "persistentVolumeReclaimPolicy"),
             "jobs.batch", List.of("selector", "template"));
 
     private final ClusterObjects cluster;
     private final Contents contents;
     private final Choice choice;
     private final Owners owners;
+    private final Plan plan;
+    private final VolumeBinding binding;
+    private final Tally tally;
 
-    private final Volumes volumes;
-
-    /**
-     * @param volumes what is known of the run's claims
-     */
-    ObjectWriter(ClusterObjects cluster, Contents contents, Choice choice, Owners owners, Volumes volumes) {
+    ObjectWriter(
+            ClusterObjects cluster,
+            Contents contents,
+            Choice choice,
+            Owners owners,
+            Plan plan,
+            VolumeBinding binding,
+            Tally tally) {
         this.cluster = cluster;
         this.contents = contents;
         this.choice = choice;
         this.owners = owners;
+        this.plan = plan;
+        this.binding = binding;
+        this.tally = tally;
+    }
 
-        this.volumes = volumes;
+    /** A Service needs another node port, and must not get one that a later Service has in the backup. */
+    static final class NodePortTaken extends RuntimeException {
+        private static final long serialVersionUID = 1;
     }
 
     /**
@@ -61,11 +77,20 @@ final class ObjectWriter {
         static Result without(Planned planned, Done done, String detail, boolean again) {
             return new Result(planned, done, detail, "", MissingNode.getInstance(), again);
         }
+
+        Result noting(String more) {
+            String both = detail.isEmpty() || more.isEmpty() ? detail + more : detail + "; " + more;
+            return new Result(planned, done, both, uid, owners, again);
+        }
     }
 
-    Result restore(Planned planned) {
+    /**
+     * @param reassign whether a new Service may get other node ports
+     * @throws NodePortTaken if it needs them and may not
+     */
+    Result restore(Planned planned, boolean reassign) {
         try {
-            Result result = attempt(planned);
+            Result result = checked(planned.action() == Action.CREATE ? create(planned, reassign) : attempt(planned));
             if (!result.uid().isEmpty()) {
                 owners.put(planned.uid(), result.uid());
             }
@@ -75,6 +100,30 @@ final class ObjectWriter {
         } catch (BackupException e) {
             return Result.without(planned, Done.Failed, Objects.toString(e.getMessage()), false);
         }
+    }
+
+    /** Rebinds a PVC, and reports the node ports of a Service that was not written. */
+    private Result checked(Result result) {
+        Planned planned = result.planned();
+        if (result.uid().isEmpty()) {
+            return result;
+        }
+        if (planned.to().resource().equals(VolumeBinding.CLAIMS)) {
+            return result.noting(
+                    binding.rebind(planned, contents.read(planned.entry()), result.done() == Done.Created));
+        }
+        if (planned.to().resource().equals(SERVICES) && (result.done() == Done.Kept || result.done() == Done.Skipped)) {
+            cluster.get(planned.to()).ifPresent(service -> reportPorts(planned, service));
+        }
+        return result;
+    }
+
+    private List<String> reportPorts(Planned planned, JsonNode service) {
+        List<String> changes = ServiceAddresses.changedPorts(contents.read(planned.entry()), service);
+        if (!changes.isEmpty()) {
+            tally.warn(planned.to(), "has other node ports than in the backup: " + String.join(", ", changes));
+        }
+        return changes;
     }
 
     private Result failed(Planned planned, KubernetesClientException cause) {
@@ -89,18 +138,14 @@ final class ObjectWriter {
 
     private Result attempt(Planned planned) {
         return switch (planned.action()) {
-            case CREATE -> {
-                if (planned.present() != null) {
-                    cluster.awaitGone(planned.to(), planned.present().uid());
-                }
-                yield create(planned);
-            }
+            case CREATE -> create(planned, true);
+            case UNDECIDED -> attempt(plan.decide(planned));
             case UPDATE -> update(planned);
             case RECREATE -> recreate(planned);
             case KEEP -> there(planned, Done.Kept);
             case SKIP -> there(planned, Done.Skipped);
             case REFUSE -> Result.without(planned, Done.Failed, planned.detail(), false);
-            case LEAVE_OUT -> Result.without(planned, Done.Skipped, planned.detail(), false);
+            case LEAVE_OUT -> Result.without(planned, Done.Omitted, planned.detail(), false);
         };
     }
 
@@ -112,19 +157,19 @@ final class ObjectWriter {
     /** Deletes nothing before it is known that the cluster takes the old object. */
     private Result recreate(Planned planned) {
         ObjectNode body = newObject(planned);
-        if (planned.to().resource().equals("services")) {
+        if (planned.to().resource().equals(SERVICES)) {
             // The object that is there has its addresses.
             OwnFields.removeAddresses(body.withObject("/spec"));
         }
         cluster.tryToCreate(planned.to(), body);
         cluster.delete(planned.to(), Objects.requireNonNull(planned.present()).uid());
-        Result made = create(planned);
-        return new Result(planned, Done.Recreated, planned.detail(), made.uid(), made.owners(), false);
+        Result made = create(planned, true);
+        return new Result(planned, Done.Recreated, planned.detail(), made.uid(), made.owners(), false)
+                .noting(made.detail());
     }
 
     private ObjectNode newObject(Planned planned) {
-        ObjectNode body = contents.wanted(planned);
-        volumes.prepare(planned, body, contents.volumeOf(planned));
+        ObjectNode body = wanted(planned);
         ArrayNode references = owners.references(planned.owners(), planned.to());
         if (!references.isEmpty()) {
             body.withObject("/metadata").set("ownerReferences", references);
@@ -132,24 +177,48 @@ final class ObjectWriter {
         return body;
     }
 
-    private Result create(Planned planned) {
+    private ObjectNode wanted(Planned planned) {
+        return contents.wanted(planned, warning -> tally.warn(planned.to(), warning));
+    }
+
+    /** Sends a Service again without the addresses that are taken, or outside this cluster's ranges. */
+    private static ObjectNode send(
+            Planned planned, ObjectNode body, boolean reassign, UnaryOperator<ObjectNode> request) {
+        if (!planned.to().resource().equals(SERVICES)) {
+            return request.apply(body);
+        }
+        ObjectNode original = body.deepCopy();
+        while (true) {
+            try {
+                return request.apply(body);
+            } catch (KubernetesClientException e) {
+                if (!ServiceAddresses.removeRejected(body, e)) {
+                    throw e;
+                }
+            }
+            if (!reassign && !ServiceAddresses.changedPorts(original, body).isEmpty()) {
+                throw new NodePortTaken();
+            }
+        }
+    }
+
+    private Result create(Planned planned, boolean reassign) {
+        if (planned.action() == Action.CREATE && planned.present() != null) {
+            cluster.awaitGone(planned.to(), planned.present().uid());
+        }
         ObjectNode body = newObject(planned);
+        String detail = planned.to().resource().equals(VolumeBinding.CLAIMS)
+                ? binding.prepare(planned, contents.read(planned.entry()), body)
+                : "";
         for (int attempt = 1; ; attempt++) {
             try {
-                return written(planned, Done.Created, "", cluster.create(planned.to(), body));
+                ObjectNode created = send(planned, body, reassign, each -> cluster.create(planned.to(), each));
+                return written(planned, Done.Created, detail, created);
             } catch (KubernetesClientException e) {
                 if (e.getCode() == ClusterObjects.CONFLICT) {
                     Optional<ObjectNode> present = cluster.get(planned.to());
                     if (present.isPresent()) {
                         return madeMeanwhile(planned, present.get());
-                    }
-                } else if (e.getCode() == ClusterObjects.INVALID
-                        && planned.to().resource().equals("services")
-                        && attempt == 1) {
-                    // Its addresses or ports are taken, or outside this cluster's ranges.
-                    OwnFields.removeAddresses(body.withObject("/spec"));
-                    if (body.at("/spec/ipFamilyPolicy").asText().equals("PreferDualStack")) {
-                        body.withObject("/spec").remove("ipFamilies");
                     }
                 } else if (attempt == TRIES || !TRANSIENT.contains(e.getCode())) {
                     throw e;
@@ -185,12 +254,13 @@ final class ObjectWriter {
         for (int attempt = 1; ; attempt++) {
             Optional<ObjectNode> present = cluster.get(planned.to());
             if (present.isEmpty()) {
-                return create(planned);
+                return create(planned, true);
             }
-            ObjectNode body = contents.wanted(planned);
+            ObjectNode body = wanted(planned);
             keep(planned.to(), present.get(), body);
             try {
-                return written(planned, Done.Updated, planned.detail(), cluster.replace(planned.to(), body));
+                ObjectNode updated = send(planned, body, true, each -> cluster.replace(planned.to(), each));
+                return written(planned, Done.Updated, planned.detail(), updated);
             } catch (KubernetesClientException e) {
                 boolean changed = e.getCode() == ClusterObjects.CONFLICT || TRANSIENT.contains(e.getCode());
                 if (!changed || attempt == TRIES) {
@@ -216,9 +286,14 @@ final class ObjectWriter {
                 spec.set(field, present.path("spec").get(field));
             }
         }
-        if (path.resource().equals("services")) {
-            // What is not named stays.
-            OwnFields.removeAddresses(spec);
+        if (path.resource().equals(VolumeBinding.VOLUMES)
+                && !present.path("spec").has("claimRef")) {
+            spec.remove("claimRef");
+        }
+        if (path.resource().equals(SERVICES)) {
+            // They are immutable, and what is not named stays.
+            OwnFields.removeClusterIps(spec);
+            spec.remove("healthCheckNodePort");
         }
     }
 
@@ -228,7 +303,13 @@ final class ObjectWriter {
         if (choice.statusOf().contains(planned.from().resource())) {
             restoreStatus(planned);
         }
-        return new Result(planned, done, detail, uid, has, false);
+        Result result = new Result(planned, done, detail, uid, has, false);
+        if (!planned.to().resource().equals(SERVICES)) {
+            return result;
+        }
+        List<String> changes = new ArrayList<>(reportPorts(planned, answer));
+        changes.addAll(ServiceAddresses.changedIps(contents.read(planned.entry()), answer));
+        return result.noting(String.join(", ", changes));
     }
 
     private void restoreStatus(Planned planned) {

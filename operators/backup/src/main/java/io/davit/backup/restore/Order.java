@@ -1,5 +1,6 @@
 package io.davit.backup.restore;
 
+import io.davit.backup.content.Extensions;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -66,24 +67,6 @@ final class Order {
 
     private static final int CUSTOM = 17;
 
-    private static final Set<String> GROUPS = Set.of(
-            "apps",
-            "batch",
-            "autoscaling",
-            "policy",
-            "admissionregistration.k8s.io",
-            "certificates.k8s.io",
-            "coordination.k8s.io",
-            "discovery.k8s.io",
-            "events.k8s.io",
-            "flowcontrol.apiserver.k8s.io",
-            "networking.k8s.io",
-            "node.k8s.io",
-            "rbac.authorization.k8s.io",
-            "resource.k8s.io",
-            "scheduling.k8s.io",
-            "storage.k8s.io");
-
     private static final Map<String, Integer> NAMED = new HashMap<>();
 
     static {
@@ -98,8 +81,6 @@ final class Order {
 
     /** @param resource such as {@code deployments.apps} */
     static int of(String resource) {
-        int dot = resource.indexOf('.');
-        boolean builtIn = dot < 0 || GROUPS.contains(resource.substring(dot + 1));
-        return NAMED.getOrDefault(resource, builtIn ? BEFORE_PODS : CUSTOM);
+        return NAMED.getOrDefault(resource, Extensions.isExtension(resource) ? CUSTOM : BEFORE_PODS);
     }
 }

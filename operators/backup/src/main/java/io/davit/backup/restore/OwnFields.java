@@ -123,11 +123,15 @@ final class OwnFields {
 
     /** Removes the addresses and ports that a Service was given. */
     static void removeAddresses(ObjectNode spec) {
+        removeClusterIps(spec);
+        spec.remove("healthCheckNodePort");
+        spec.path("ports").forEach(port -> ((ObjectNode) port).remove("nodePort"));
+    }
+
+    static void removeClusterIps(ObjectNode spec) {
         if (!spec.path("clusterIP").asText().equals("None")) {
             spec.remove(List.of("clusterIP", "clusterIPs"));
         }
-        spec.remove("healthCheckNodePort");
-        spec.path("ports").forEach(port -> ((ObjectNode) port).remove("nodePort"));
     }
 
     private static void remove(ObjectNode object, String map, List<String> keys) {

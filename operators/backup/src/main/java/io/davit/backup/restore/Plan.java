@@ -2,6 +2,7 @@ package io.davit.backup.restore;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.davit.backup.content.Extensions;
 import io.davit.backup.content.ObjectJson;
 import io.davit.backup.content.ObjectPath;
 import io.davit.backup.restore.Planned.Action;
@@ -10,6 +11,7 @@ import io.davit.crds.backup.Restore.ConflictPolicy;
 import io.davit.repository.Entry;
 import io.davit.repository.RunReader;
 import io.davit.repository.Spool;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -101,15 +103,35 @@ final class Plan {
                 .collect(Collectors.groupingBy(
                         each -> choice.target(each.from()).name(), LinkedHashMap::new, Collectors.toList()));
         List<Planned> planned = new ArrayList<>();
-        cluster.list(choice.target(group.getFirst().from()), spool, (path, json) -> {
-            for (Wanted each : Objects.requireNonNullElse(unseen.remove(path.name()), List.<Wanted>of())) {
-                plan(each, json).ifPresent(planned::add);
+        ObjectPath any = choice.target(group.getFirst().from());
+        boolean listed = true;
+        try {
+            cluster.list(any, spool, (path, json) -> {
+                for (Wanted each : Objects.requireNonNullElse(unseen.remove(path.name()), List.<Wanted>of())) {
+                    plan(each, json).ifPresent(planned::add);
+                }
+            });
+        } catch (KubernetesClientException e) {
+            if (!Extensions.isUnavailable(any.resource(), e)) {
+                throw e;
             }
-        });
+            listed = false;
+        }
         unseen.values().stream()
                 .flatMap(List::stream)
                 .forEach(each -> plan(each, null).ifPresent(planned::add));
+        if (!listed) {
+            planned.replaceAll(each -> each.action() == Action.CREATE ? each.with(Action.UNDECIDED, "") : each);
+        }
         return planned;
+    }
+
+    /** Compares an object with the cluster whose resource was unavailable before. */
+    Planned decide(Planned undecided) {
+        return decide(
+                new Wanted(undecided.entry(), undecided.from(), false),
+                contents.read(undecided.entry()),
+                cluster.getIfAvailable(undecided.to()).orElse(null));
     }
 
     private Optional<Planned> plan(Wanted wanted, byte @Nullable [] present) {
@@ -136,13 +158,16 @@ final class Plan {
                         present.path("metadata").path("ownerReferences").deepCopy());
         ObjectNode staying = present == null || present.path("metadata").has("deletionTimestamp") ? null : present;
         String why = ClusterOwned.why(from, copy).orElseGet(() -> Ended.why(from.resource(), copy));
-        List<String> differences = staying == null ? List.of() : contents.differences(from, copy, staying);
-        Action action = !why.isEmpty()
-                ? Action.LEAVE_OUT
-                : action(
-                        staying != null,
-                        differences.isEmpty(),
-                        wanted.needed() ? ConflictPolicy.Skip : choice.policyOfObject(from.resource()));
+        ConflictPolicy policy = wanted.needed() ? ConflictPolicy.Skip : choice.policyOfObject(from.resource());
+        List<String> differences = new ArrayList<>();
+        if (staying != null) {
+            differences.addAll(contents.differences(from, copy, staying));
+            // No conflict under Fail: an interrupted restore may have had to change them.
+            if (from.resource().equals("services") && policy != ConflictPolicy.Fail) {
+                differences.addAll(ServiceAddresses.changedPorts(copy, staying));
+            }
+        }
+        Action action = !why.isEmpty() ? Action.LEAVE_OUT : action(staying != null, differences.isEmpty(), policy);
         String detail = why.isEmpty() ? String.join(", ", differences) : why;
         return new Planned(wanted.entry(), from, choice.target(from), uid, owners, action, detail, found);
     }

@@ -36,7 +36,18 @@ record Planned(
         /** It is there and differs, which must not be. */
         REFUSE,
         /** It is not restored, whether it is there or not. */
-        LEAVE_OUT
+        LEAVE_OUT,
+        /** Its resource is unavailable, so it is compared with the cluster later. */
+        UNDECIDED
+    }
+
+    Planned with(Action other, String why) {
+        return new Planned(entry, from, to, uid, owners, other, why, present);
+    }
+
+    /** Whether it is restored into another namespace. */
+    boolean isMapped() {
+        return !from.equals(to);
     }
 
     /** What is there under the object's name. */

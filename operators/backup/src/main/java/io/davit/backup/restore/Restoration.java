@@ -1,6 +1,7 @@
 package io.davit.backup.restore;
 
 import io.davit.backup.content.DataPath;
+import io.davit.backup.content.Missing;
 import io.davit.backup.content.ObjectPath;
 import io.davit.backup.restore.Planned.Action;
 import io.davit.backup.restore.Tally.Done;
@@ -56,7 +57,7 @@ public final class Restoration {
         String name = run.run().id().name();
         Choice choice = Choice.of(restore.getSpec());
         ClusterObjects cluster = new ClusterObjects(api, dryRun);
-        Contents contents = new Contents(run, choice);
+        Contents contents = new Contents(run, choice, cluster);
         Map<String, Entry> data = data(run);
 
         Tally beginning = new Tally(name, 0, progress);
@@ -68,6 +69,10 @@ public final class Restoration {
         }
         List<DataPath> paths = wanted(data.keySet(), planned, choice);
         Tally tally = new Tally(name, planned.size(), progress);
+        Missing.of(run.run())
+                .forEach(missing -> tally.warn("the backup is partial, without %s: %s; an earlier run may have them"
+                        .formatted(missing.resource(), missing.cause())));
+        Unmatched.warnings(choice, planned, paths).forEach(tally::warn);
         if (!dryRun) {
             refuseConflicts(planned, tally);
         }
@@ -79,8 +84,12 @@ public final class Restoration {
                 restore.getMetadata().getUid(), () -> UUID.randomUUID().toString());
         DataRestoration applications =
                 new DataRestoration(client, api, pods(restore, uid), run, data, choice, tally, dryRun);
-        Volumes volumes = Volumes.of(paths, applications::isSnapshot, planned, name, uid);
-        ObjectWriter writer = new ObjectWriter(cluster, contents, choice, owners, volumes);
+        Volumes volumes = Volumes.of(paths, applications::isSnapshot, name, uid);
+        planned = planned.stream()
+                .map(each -> volumes.withoutReplaced(each, contents))
+                .toList();
+        VolumeBinding binding = new VolumeBinding(cluster, volumes, planned, tally);
+        ObjectWriter writer = new ObjectWriter(cluster, contents, choice, owners, plan, binding, tally);
         Steps steps = new Steps(
                 planned,
                 cluster,

@@ -10,8 +10,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
@@ -98,14 +100,20 @@ final class Steps {
     /** @return those that may be restored later */
     private List<Planned> restore(List<Planned> objects, boolean later) {
         List<Planned> postponed = new ArrayList<>();
-        for (Result result : objects.stream()
-                .gather(Gatherers.mapConcurrent(AT_ONCE, this::restore))
-                .toList()) {
+        Queue<Planned> reassigned = new ConcurrentLinkedQueue<>();
+        List<Result> all = new ArrayList<>(objects.stream()
+                .gather(Gatherers.mapConcurrent(AT_ONCE, object -> restoreOrDefer(object, reassigned)))
+                .flatMap(Optional::stream)
+                .toList());
+        reassigned.stream()
+                .gather(Gatherers.mapConcurrent(AT_ONCE, service -> restore(service, true)))
+                .forEach(all::add);
+        for (Result result : all) {
             if (later && result.again() && mayCome(result.planned().to())) {
                 postponed.add(result.planned());
             } else {
                 results.add(result);
-                tally.add(result.planned().to().toString(), result.done(), result.detail());
+                tally.add(result.planned().to(), result.done(), result.detail());
             }
         }
         return postponed;
@@ -117,7 +125,16 @@ final class Steps {
                 || coming.contains("*." + object.group());
     }
 
-    private Result restore(Planned object) {
+    private Optional<Result> restoreOrDefer(Planned object, Queue<Planned> deferred) {
+        try {
+            return Optional.of(restore(object, false));
+        } catch (ObjectWriter.NodePortTaken e) {
+            deferred.add(object);
+            return Optional.empty();
+        }
+    }
+
+    private Result restore(Planned object, boolean reassign) {
         Optional<String> obstacle = obstacles.apply(object);
         if (obstacle.isPresent()) {
             return Result.without(object, Done.Failed, obstacle.get(), false);
@@ -132,7 +149,7 @@ final class Steps {
                 return Result.without(object, Done.Recreated, object.detail(), false);
             }
         }
-        return InFlightBytes.with(object.entry(), () -> writer.restore(object));
+        return InFlightBytes.with(object.entry(), () -> writer.restore(object, reassign));
     }
 
     private void again(List<Planned> postponed) {
@@ -173,10 +190,10 @@ final class Steps {
     private void create(ObjectPath namespace) {
         try {
             cluster.create(namespace, Plan.namespace(namespace.name()));
-            tally.add(namespace.toString(), Done.Created, "the run has none of this name");
+            tally.addUnplanned(namespace, Done.Created, "the run has none of this name");
         } catch (KubernetesClientException e) {
             if (e.getCode() != ClusterObjects.CONFLICT) {
-                tally.add(namespace.toString(), Done.Failed, String.valueOf(e.getMessage()));
+                tally.addUnplanned(namespace, Done.Failed, String.valueOf(e.getMessage()));
             }
         }
     }

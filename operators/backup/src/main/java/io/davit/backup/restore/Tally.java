@@ -1,13 +1,17 @@
 package io.davit.backup.restore;
 
+import io.davit.backup.content.ObjectPath;
 import io.davit.crds.backup.Restore;
 import io.davit.crds.backup.Restore.Change;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /** Counts what was done, and tells it once in a while. */
@@ -17,10 +21,13 @@ final class Tally {
     private static final long PAUSE = Duration.ofSeconds(1).toNanos();
 
     private final String run;
-    private final long total;
+    private long total;
     private final Consumer<Restore.Status> listener;
     private final Map<Done, Long> counts = new EnumMap<>(Done.class);
     private final Map<Done, List<Change>> changes = new EnumMap<>(Done.class);
+    private final Map<Done, Long> objects = new EnumMap<>(Done.class);
+    private final Set<String> warnings = new LinkedHashSet<>();
+    private boolean moreWarnings;
     private String progress = "";
     private long told = System.nanoTime();
 
@@ -32,6 +39,8 @@ final class Tally {
         Recreated,
         Updated,
         Skipped,
+        /** It is never restored. The status lists it as skipped. */
+        Omitted,
         Created,
         /** It was there and equal, which nobody has to be told. */
         Kept
@@ -48,15 +57,48 @@ final class Tally {
         tell();
     }
 
+    synchronized void warn(String warning) {
+        if (warnings.size() < MOST) {
+            warnings.add(warning);
+        } else {
+            moreWarnings |= !warnings.contains(warning);
+        }
+    }
+
+    void warn(ObjectPath object, String warning) {
+        warn(object + ": " + warning);
+    }
+
+    /** Counts an object that is not in the backup. */
+    synchronized void addUnplanned(ObjectPath object, Done done, String detail) {
+        total++;
+        add(object, done, detail);
+    }
+
+    /** Counts one of the total. */
+    synchronized void add(ObjectPath object, Done done, String detail) {
+        objects.merge(done, 1L, Long::sum);
+        add(object.toString(), done, detail);
+    }
+
+    /** Counts a result that is not part of the total, such as that of application data. */
     synchronized void add(String object, Done done, String detail) {
         counts.merge(done, 1L, Long::sum);
         List<Change> same = changes.computeIfAbsent(done, any -> new ArrayList<>());
-        if (done != Done.Kept && same.size() < MOST) {
-            same.add(new Change(object, done.name(), detail.isEmpty() ? null : detail));
+        Change change = new Change(object, action(done), detail.isEmpty() ? null : detail);
+        if (!detail.isEmpty() && same.size() == MOST) {
+            same.stream().filter(each -> each.detail() == null).findFirst().ifPresent(same::remove);
+        }
+        if ((done != Done.Kept || !detail.isEmpty()) && same.size() < MOST) {
+            same.add(change);
         }
         if (System.nanoTime() - told > PAUSE) {
             tell();
         }
+    }
+
+    private static String action(Done done) {
+        return (done == Done.Omitted || done == Done.Kept ? Done.Skipped : done).name();
     }
 
     private void tell() {
@@ -65,6 +107,10 @@ final class Tally {
     }
 
     private long count(Done... which) {
+        return sum(counts, which);
+    }
+
+    private static long sum(Map<Done, Long> counts, Done... which) {
         long sum = 0;
         for (Done each : which) {
             sum += counts.getOrDefault(each, 0L);
@@ -75,25 +121,42 @@ final class Tally {
     synchronized Restore.Status status() {
         List<Change> first = changes.entrySet().stream()
                 .sorted(Map.Entry.comparingByKey())
-                .flatMap(each -> each.getValue().stream().sorted(Comparator.comparing(Change::object)))
+                .flatMap(each -> each.getValue().stream()
+                        .sorted(Comparator.comparing((Change change) -> change.detail() == null)
+                                .thenComparing(Change::object)))
                 .limit(MOST)
                 .toList();
         return new Restore.Status(
-                progress,
-                run,
-                total,
-                count(Done.Created),
-                count(Done.Updated, Done.Recreated),
-                count(Done.Kept, Done.Skipped),
-                count(Done.Failed),
-                first);
+                        progress,
+                        run,
+                        total,
+                        count(Done.Created),
+                        count(Done.Updated, Done.Recreated),
+                        count(Done.Kept, Done.Skipped, Done.Omitted),
+                        count(Done.Failed),
+                        first)
+                .withWarnings(List.copyOf(warnings));
     }
 
+    /** An object that already was as in the backup counts as restored; one that is never restored does not count. */
     synchronized Restore.Status end(boolean dryRun) {
-        long failed = count(Done.Failed);
-        progress = (dryRun ? "would restore " : "restored ")
-                + "%d of %d objects".formatted(count(Done.Created, Done.Updated, Done.Recreated), total)
-                + (failed == 0 ? "" : ", %d failed".formatted(failed));
+        List<String> parts = new ArrayList<>();
+        long restored = sum(objects, Done.Created, Done.Updated, Done.Recreated, Done.Kept);
+        parts.add("%s %d of %d objects"
+                .formatted(dryRun ? "would restore" : "restored", restored, total - count(Done.Omitted)));
+        BiConsumer<Long, String> part = (count, what) -> {
+            if (count > 0) {
+                parts.add(count + " " + what);
+            }
+        };
+        part.accept(count(Done.Kept), "of them unchanged");
+        part.accept(count(Done.Skipped), "skipped");
+        part.accept(count(Done.Omitted), "not to be restored");
+        part.accept(count(Done.Failed), "failed");
+        part.accept(
+                (long) warnings.size(),
+                warnings.size() == 1 ? "warning" : moreWarnings ? "warnings and more" : "warnings");
+        progress = String.join(", ", parts);
         return status();
     }
 }

@@ -1,5 +1,6 @@
 package io.davit.backup.restore;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.backup.content.DataPath;
 import io.davit.backup.content.ObjectPath;
@@ -14,69 +15,63 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What a claim needs to know of the rest of the run.
+ * The volume data that a restore has for its PVCs.
  *
- * @param withData claims whose files or snapshots are in the run, as {@code namespace/name} there
- * @param withSnapshot those that are made of a snapshot
- * @param volumes the PersistentVolumes that are restored
+ * @param withData PVCs whose files or snapshots are restored, as {@code namespace/name} in the backup
+ * @param withSnapshot those that are created from a snapshot
  * @param run its name
  * @param restore distinct for each restore, so that none gets the snapshots of another
  */
-record Volumes(Set<String> withData, Set<String> withSnapshot, Set<String> volumes, String run, String restore) {
+record Volumes(Set<String> withData, Set<String> withSnapshot, String run, String restore) {
 
-    private static final String CLAIMS = "persistentvolumeclaims";
-
-    static Volumes of(
-            List<DataPath> data, Predicate<DataPath> isSnapshot, List<Planned> planned, String run, String restore) {
+    static Volumes of(List<DataPath> data, Predicate<DataPath> isSnapshot, String run, String restore) {
         List<DataPath> ofVolumes = data.stream()
                 .filter(each -> each.kind().equals(DataPath.VOLUMES))
                 .toList();
-        return new Volumes(
-                names(ofVolumes.stream()),
-                names(ofVolumes.stream().filter(isSnapshot)),
-                planned.stream()
-                        // One that was only kept belongs to the claim that is gone.
-                        .filter(each -> each.action() == Action.CREATE || each.action() == Action.UPDATE)
-                        .map(Planned::to)
-                        .filter(each -> each.resource().equals("persistentvolumes"))
-                        .map(ObjectPath::name)
-                        .collect(Collectors.toSet()),
-                run,
-                restore);
+        return new Volumes(names(ofVolumes.stream()), names(ofVolumes.stream().filter(isSnapshot)), run, restore);
     }
 
     private static Set<String> names(Stream<DataPath> claims) {
         return claims.map(each -> each.namespace() + "/" + each.name()).collect(Collectors.toSet());
     }
 
-    /** The name of the VolumeSnapshot that a claim is made of, and of its content. */
-    String snapshotOf(ObjectPath claim) {
-        return "davit-" + UUID.nameUUIDFromBytes((restore + "/" + claim).getBytes(StandardCharsets.UTF_8));
+    boolean hasData(ObjectPath claim) {
+        return withData.contains(claim.namespace() + "/" + claim.name());
     }
 
-    /**
-     * A new claim gets its old volume only if that is restored, too; else it gets a new one.
-     *
-     * @param volume that the claim had; empty if it had none
-     */
-    void prepare(Planned planned, ObjectNode claim, String volume) {
-        if (!planned.from().resource().equals(CLAIMS)) {
-            return;
+    boolean hasSnapshot(ObjectPath claim) {
+        return withSnapshot.contains(claim.namespace() + "/" + claim.name());
+    }
+
+    /** Omits a PV whose data go into a new volume: its own storage may be lost, or in use by the original. */
+    Planned withoutReplaced(Planned planned, Contents contents) {
+        if (planned.action() != Action.CREATE || !planned.from().resource().equals(VolumeBinding.VOLUMES)) {
+            return planned;
         }
-        if (volumes.contains(volume)) {
-            claim.withObject("/spec").put("volumeName", volume);
-        }
-        String name = planned.from().namespace() + "/" + planned.from().name();
-        if (withData.contains(name)) {
+        JsonNode volume = contents.read(planned.entry());
+        String claim = volume.at("/spec/claimRef/namespace").asText() + "/"
+                + volume.at("/spec/claimRef/name").asText();
+        return withSnapshot.contains(claim) || (withData.contains(claim) && VolumeBinding.isProvisioned(volume))
+                ? planned.with(Action.LEAVE_OUT, "its data are restored into a new volume")
+                : planned;
+    }
+
+    /** Marks a new PVC to receive its data. */
+    void awaitData(Planned planned, ObjectNode claim) {
+        if (hasData(planned.from())) {
             claim.withObject("/metadata").withObject("/annotations").put(OwnFields.AWAITS_FILES, run);
         }
-        if (withSnapshot.contains(name)) {
-            ObjectNode spec = claim.withObject("/spec");
-            spec.remove("volumeName");
-            spec.putObject("dataSource")
+        if (hasSnapshot(planned.from())) {
+            claim.withObject("/spec")
+                    .putObject("dataSource")
                     .put("apiGroup", VolumeSnapshots.GROUP)
                     .put("kind", "VolumeSnapshot")
                     .put("name", snapshotOf(planned.to()));
         }
+    }
+
+    /** The name of the VolumeSnapshot that a PVC is created from, and of its content. */
+    private String snapshotOf(ObjectPath claim) {
+        return "davit-" + UUID.nameUUIDFromBytes((restore + "/" + claim).getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -15,8 +15,8 @@ import java.util.Set;
 /** Finds out whether everything planned may be written, before the first object is. */
 final class WriteAccess {
 
-    private static final Map<Action, String> VERBS =
-            new EnumMap<>(Map.of(Action.CREATE, "create", Action.UPDATE, "update", Action.RECREATE, "delete"));
+    private static final Map<Action, String> VERBS = new EnumMap<>(Map.of(
+            Action.CREATE, "create", Action.UNDECIDED, "create", Action.UPDATE, "update", Action.RECREATE, "delete"));
 
     private final Permission permission;
 

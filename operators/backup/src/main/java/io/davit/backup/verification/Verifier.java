@@ -1,5 +1,6 @@
 package io.davit.backup.verification;
 
+import io.davit.backup.content.Missing;
 import io.davit.backup.content.ObjectJson;
 import io.davit.backup.content.ObjectPath;
 import io.davit.backup.restore.TrialRestore;
@@ -84,7 +85,8 @@ public final class Verifier {
         String message = (failed == 0 ? "" : "%d of ".formatted(objects - failed))
                 + "%d objects are restored as they were".formatted(objects)
                 + (read == 0 ? "" : ", %d contents can be read".formatted(read))
-                + (failed == 0 ? "" : "; %d cannot be recreated: %s".formatted(failed, named(listed)));
+                + (failed == 0 ? "" : "; %d cannot be recreated: %s".formatted(failed, named(listed)))
+                + (run.run().isPartial() ? "; " + Missing.summary(Missing.of(run.run())) : "");
         return new Verification(
                 clock.instant(), failed < objects + read, objects + read, message, failed, List.copyOf(listed));
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.davit.crds.backup.Backup.Source;
+import io.davit.crds.backup.BackupRun.MissingResource;
 import io.davit.operator.runtime.discovery.Discovery;
 import io.davit.operator.runtime.discovery.ServerResource;
 import io.fabric8.kubernetes.api.model.LabelSelector;
@@ -118,16 +119,23 @@ class SelectionTest {
                 SERVED,
                 Map.of("boats.example.com/v1", "stale", "apps/v1beta1", "stale", "custom.metrics.k8s.io/v1", "stale"));
 
-        assertThatThrownBy(() -> Selection.refuseUndiscovered(source(null, true, null, null), discovery))
-                .hasMessageContaining("boats.example.com/v1 cannot be discovered")
-                .hasMessageContaining("name *.boats.example.com in excludedResources");
-        Selection.refuseUndiscovered(source(null, true, null, List.of("*.boats.example.com")), discovery);
-        Selection.refuseUndiscovered(source(null, true, List.of("secrets"), null), discovery);
+        Source named = source(null, true, List.of("sails.boats.example.com"), null);
+        Selection.refuseUnknown(named, discovery);
+        for (Source source : List.of(named, source(null, true, null, null))) {
+            assertThat(Selection.undiscovered(source, discovery))
+                    .containsExactly(new MissingResource(
+                            "*.boats.example.com", "boats.example.com/v1 cannot be discovered: check its APIService"));
+        }
+        assertThat(Selection.undiscovered(source(null, true, null, List.of("*.boats.example.com")), discovery))
+                .isEmpty();
+        assertThat(Selection.undiscovered(source(null, true, List.of("secrets"), null), discovery))
+                .isEmpty();
     }
 
     @Test
     void aMisspeltResourceIsNoEmptyBackup() {
-        assertThatThrownBy(() -> urls(source(null, true, List.of("deployments"), null)))
+        assertThatThrownBy(() -> Selection.refuseUnknown(
+                        source(null, true, List.of("deployments"), null), new Discovery(SERVED, Map.of())))
                 .hasMessageContaining("the cluster has no resource deployments")
                 .hasMessageContaining("deployments.apps");
     }

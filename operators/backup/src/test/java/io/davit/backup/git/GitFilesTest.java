@@ -3,8 +3,10 @@ package io.davit.backup.git;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.davit.backup.content.Missing;
 import io.davit.copies.BackupException;
 import io.davit.crds.backup.BackupLocation;
+import io.davit.crds.backup.BackupRun.MissingResource;
 import io.davit.repository.RepositoryException;
 import io.davit.repository.RunId;
 import io.davit.repository.RunWriter;
@@ -86,6 +88,24 @@ class GitFilesTest {
             }
         }
         return files;
+    }
+
+    @Test
+    void aPartialRunKeepsTheFilesOfMissingResources() throws IOException {
+        write(
+                null,
+                Map.of(
+                        "objects/apps/v1/deployments/shop/web", WEB.formatted(7, 1),
+                        "objects/example.com/v1/boats/shop/vasa", WEB.formatted(7, 1)));
+        var facts = JsonNodeFactory.instance.objectNode();
+        Missing.record(facts, new MissingResource("*.example.com", "unavailable"));
+
+        try (RunWriter run = GitFiles.begin(remote, null, RUN, InstantSource.fixed(Instant.EPOCH))) {
+            run.commit(facts);
+        }
+
+        assertThat(files(new ArrayList<>()))
+                .containsOnlyKeys("shop/nightly/namespaces/shop/boats.example.com/vasa.yaml");
     }
 
     @Test

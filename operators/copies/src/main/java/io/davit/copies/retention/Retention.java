@@ -48,6 +48,8 @@ public record Retention(@Nullable Integer newest, Backup.@Nullable Gfs periods, 
             return List.of();
         }
         Set<RunId> kept = kept(verified);
+        // A partial run never takes the place of a complete one.
+        kept.addAll(kept(verified.stream().filter(run -> !run.isPartial()).toList()));
         Run last = verified.getFirst();
         return runs.stream()
                 .filter(run -> run.isVerified() ? !kept.contains(run.id()) : isForgotten(run, last, now))

@@ -56,6 +56,17 @@ class RetentionTest {
                 .collect(Collectors.joining(" "));
     }
 
+    @Test
+    void partialRunsExpireEachOtherButNoCompleteRun() {
+        List<Run> runs = IntStream.rangeClosed(11, 16)
+                .mapToObj(day -> run("2026-12-%dT03:00".formatted(day)))
+                .toList();
+        runs.subList(3, 6).forEach(run -> run.facts().putObject(Run.MISSING).put("*.example.com", "unavailable"));
+
+        assertThat(left(new Retention(2, null, ZoneOffset.UTC), runs, NOW))
+                .isEqualTo("12-12T03 12-13T03 12-15T03 12-16T03");
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             the newest      | 2 | 2026-12-17T03:00 2026-12-18T03:00 2026-12-19T03:00           | 12-18T03 12-19T03

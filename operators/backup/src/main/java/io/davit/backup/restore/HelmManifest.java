@@ -1,0 +1,112 @@
+package io.davit.backup.restore;
+
+import io.davit.operator.runtime.discovery.ServerResource;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.snakeyaml.engine.v2.api.LoadSettings;
+import org.snakeyaml.engine.v2.api.lowlevel.Compose;
+import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
+import org.snakeyaml.engine.v2.nodes.MappingNode;
+import org.snakeyaml.engine.v2.nodes.Node;
+import org.snakeyaml.engine.v2.nodes.NodeTuple;
+import org.snakeyaml.engine.v2.nodes.ScalarNode;
+import org.snakeyaml.engine.v2.nodes.SequenceNode;
+
+/**
+ * Maps the namespaces in the rendered manifest of a Helm release, and removes the objects that stay with the original release: cluster-scoped ones, and
+ * those in namespaces that are not mapped. All other text is unchanged.
+ *
+ * @param resources finds a resource by {@code apiVersion} and {@code kind}
+ * @param removed receives the kind and name of each removed object
+ */
+record HelmManifest(
+        NamespaceMapping mapping,
+        BiFunction<String, String, Optional<ServerResource>> resources,
+        Consumer<String> removed) {
+
+    private static final String NAMESPACE = "namespace";
+
+    String mapped(String manifest) {
+        return Stream.of(manifest.split("(?m)^(?=---)")).map(this::document).collect(Collectors.joining());
+    }
+
+    private String document(String yaml) {
+        Optional<Node> root;
+        try {
+            root = new Compose(LoadSettings.builder().build()).composeString(yaml);
+        } catch (YamlEngineException e) {
+            removed.accept("a document that cannot be parsed");
+            return "";
+        }
+        if (!(root.orElse(null) instanceof MappingNode object)) {
+            return yaml;
+        }
+        Node metadata = field(object, "metadata").orElse(object);
+        if (!moves(object, metadata)) {
+            removed.accept(text(object, "kind") + " " + text(metadata, "name"));
+            return "";
+        }
+        Map<ScalarNode, String> edits =
+                new TreeMap<>(Comparator.comparingInt(HelmManifest::start).reversed());
+        edit(metadata, NAMESPACE, mapping::target, edits);
+        if (text(object, "kind").equals("RoleBinding")
+                && field(object, "subjects").orElse(null) instanceof SequenceNode subjects) {
+            for (Node subject : subjects.getValue()) {
+                edit(subject, NAMESPACE, mapping::target, edits);
+                edit(subject, "name", mapping::subject, edits);
+            }
+        }
+        StringBuilder result = new StringBuilder(yaml);
+        edits.forEach((node, value) -> result.replace(
+                yaml.offsetByCodePoints(0, start(node)),
+                yaml.offsetByCodePoints(0, node.getEndMark().orElseThrow().getIndex()),
+                node.getAnchor().map(anchor -> "&" + anchor.getValue() + " ").orElse("") + '"' + value + '"'));
+        return result.toString();
+    }
+
+    /** Whether the object is certain to be in a mapped namespace. A merge key could hide its namespace. */
+    private boolean moves(Node object, Node metadata) {
+        Optional<Boolean> namespaced = resources
+                .apply(text(object, "apiVersion"), text(object, "kind"))
+                .map(ServerResource::namespaced);
+        String namespace = text(metadata, NAMESPACE);
+        return namespace.isEmpty()
+                ? namespaced.orElse(false) && field(metadata, "<<").isEmpty()
+                : namespaced.orElse(true) && mapping.moves(namespace);
+    }
+
+    private static void edit(Node parent, String name, UnaryOperator<String> change, Map<ScalarNode, String> edits) {
+        if (field(parent, name).orElse(null) instanceof ScalarNode scalar) {
+            String value = change.apply(scalar.getValue());
+            if (!value.equals(scalar.getValue())) {
+                edits.put(scalar, value);
+            }
+        }
+    }
+
+    private static int start(Node node) {
+        return node.getStartMark().orElseThrow().getIndex();
+    }
+
+    private static String text(Node parent, String name) {
+        return field(parent, name).orElse(null) instanceof ScalarNode scalar ? scalar.getValue() : "";
+    }
+
+    /** Of duplicate keys, the last one counts. */
+    private static Optional<Node> field(Node parent, String name) {
+        List<NodeTuple> fields = parent instanceof MappingNode map ? map.getValue() : List.of();
+        return fields.reversed().stream()
+                .filter(field -> field.getKeyNode() instanceof ScalarNode key
+                        && key.getValue().equals(name))
+                .map(NodeTuple::getValueNode)
+                .findFirst();
+    }
+}

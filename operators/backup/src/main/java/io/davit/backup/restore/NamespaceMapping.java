@@ -1,0 +1,156 @@
+package io.davit.backup.restore;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.davit.backup.content.ObjectJson;
+import io.davit.copies.BackupException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * Rewrites the references to namespaces in an object that is restored into another namespace, so that the copy does not act on the original.
+ *
+ * @param targets by the namespaces in the backup
+ */
+record NamespaceMapping(Map<String, String> targets) {
+
+    private static final String NAMESPACE = "namespace";
+    private static final String NAME_LABEL = "kubernetes.io/metadata.name";
+    private static final String LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration";
+    private static final List<String> SUBJECT_PREFIXES = List.of("system:serviceaccount:", "system:serviceaccounts:");
+
+    /** Labels and annotations whose value is a namespace. */
+    private static final List<String> KEYS = List.of(
+            NAME_LABEL,
+            "meta.helm.sh/release-namespace",
+            "helm.toolkit.fluxcd.io/namespace",
+            "kustomize.toolkit.fluxcd.io/namespace");
+
+    String target(String namespace) {
+        return targets.getOrDefault(namespace, namespace);
+    }
+
+    boolean moves(String namespace) {
+        return !target(namespace).equals(namespace);
+    }
+
+    /** Maps the user name of a service account, or the group of all service accounts in a namespace. */
+    String subject(String name) {
+        for (String prefix : SUBJECT_PREFIXES) {
+            if (name.startsWith(prefix)) {
+                int colon = name.indexOf(':', prefix.length());
+                int end = colon < 0 ? name.length() : colon;
+                return prefix + target(name.substring(prefix.length(), end)) + name.substring(end);
+            }
+        }
+        return name;
+    }
+
+    /** @param resource such as {@code deployments.apps} */
+    void apply(String resource, ObjectNode object) {
+        applyToFields(resource, object);
+        if (object.path("metadata").path("annotations") instanceof ObjectNode annotations
+                && annotations.has(LAST_APPLIED)) {
+            try {
+                ObjectNode applied = ObjectJson.read(
+                        LAST_APPLIED, annotations.path(LAST_APPLIED).asText().getBytes(StandardCharsets.UTF_8));
+                applyToFields(resource, applied);
+                annotations.put(LAST_APPLIED, applied + "\n");
+            } catch (BackupException e) {
+                // kubectl cannot read it either.
+            }
+        }
+    }
+
+    private void applyToFields(String resource, ObjectNode object) {
+        JsonNode metadata = object.path("metadata");
+        map(metadata, resource.equals("namespaces") ? "name" : NAMESPACE);
+        for (String key : KEYS) {
+            map(metadata.path("labels"), key);
+            map(metadata.path("annotations"), key);
+        }
+        if (resource.equals("rolebindings.rbac.authorization.k8s.io")) {
+            for (JsonNode each : object.path("subjects")) {
+                map(each, NAMESPACE);
+                if (each instanceof ObjectNode subject) {
+                    subject.put("name", subject(subject.path("name").asText()));
+                }
+            }
+        }
+        if (resource.equals("networkpolicies.networking.k8s.io")) {
+            object.path("spec").findValues("namespaceSelector").forEach(this::mapSelector);
+        }
+        map(object.path("spec").path("claimRef"), NAMESPACE);
+    }
+
+    private void mapSelector(JsonNode selector) {
+        map(selector.path("matchLabels"), NAME_LABEL);
+        for (JsonNode requirement : selector.path("matchExpressions")) {
+            if (requirement.path("key").asText().equals(NAME_LABEL)
+                    && requirement.path("values") instanceof ArrayNode values) {
+                for (int i = 0; i < values.size(); i++) {
+                    values.set(i, target(values.get(i).asText()));
+                }
+            }
+        }
+    }
+
+    private void map(JsonNode parent, String field) {
+        if (parent instanceof ObjectNode object && object.path(field).isTextual()) {
+            object.put(field, target(object.path(field).asText()));
+        }
+    }
+
+    /**
+     * Finds the fields of a mapped object that still name an original namespace or one of its Services. Only the application knows what they mean, so
+     * they are reported and not rewritten.
+     */
+    List<String> remainingReferences(String resource, ObjectNode object) {
+        List<String> found = new ArrayList<>();
+        object.properties().stream()
+                .filter(field -> !field.getKey().equals("metadata"))
+                .forEach(field -> search(
+                        field.getKey(),
+                        field.getValue(),
+                        resource.equals("secrets") && field.getKey().equals("data"),
+                        found));
+        return found;
+    }
+
+    private void search(String path, JsonNode node, boolean base64, List<String> found) {
+        if (node.isTextual() && refersToOriginal(path, base64 ? decoded(node.asText()) : node.asText())) {
+            found.add(path);
+        } else if (node.isArray()) {
+            for (int i = 0; i < node.size(); i++) {
+                search(path + "[" + i + "]", node.get(i), base64, found);
+            }
+        } else {
+            node.properties().forEach(field -> search(path + "." + field.getKey(), field.getValue(), base64, found));
+        }
+    }
+
+    private boolean refersToOriginal(String path, String value) {
+        String field = path.substring(path.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT);
+        return originals()
+                .anyMatch(namespace -> value.contains("." + namespace + ".svc")
+                        || (field.contains(NAMESPACE) && value.equals(namespace)));
+    }
+
+    private Stream<String> originals() {
+        return targets.keySet().stream().filter(namespace -> !targets.containsValue(namespace));
+    }
+
+    private static String decoded(String base64) {
+        try {
+            return new String(Base64.getDecoder().decode(base64), StandardCharsets.ISO_8859_1);
+        } catch (IllegalArgumentException e) {
+            return "";
+        }
+    }
+}

@@ -1,0 +1,94 @@
+package io.davit.backup.restore;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fabric8.kubernetes.api.model.Status;
+import io.fabric8.kubernetes.api.model.StatusCause;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Keeps the cluster IPs and node ports of a Service, except for those that the API server rejects as allocated or out of range. */
+final class ServiceAddresses {
+
+    private static final String NODE_PORT = "nodePort";
+    private static final String HEALTH_CHECK = "healthCheckNodePort";
+    private static final String CLUSTER_IP = "clusterIP";
+
+    private ServiceAddresses() {}
+
+    /**
+     * Removes the rejected values, so that the API server allocates others.
+     *
+     * @return whether the Service has changed
+     */
+    static boolean removeRejected(ObjectNode service, KubernetesClientException rejection) {
+        ObjectNode spec = service.withObject("/spec");
+        ObjectNode before = spec.deepCopy();
+        // Kubernetes reports this one as an internal error, without a field.
+        if (String.valueOf(rejection.getMessage()).contains("HealthCheck NodePort")) {
+            spec.remove(HEALTH_CHECK);
+        }
+        for (String field : fields(rejection)) {
+            for (int i = 0; i < spec.path("ports").size(); i++) {
+                if (field.equals("spec.ports[%d].nodePort".formatted(i))
+                        && spec.path("ports").get(i) instanceof ObjectNode port) {
+                    port.remove(NODE_PORT);
+                }
+            }
+            if (field.equals("spec." + HEALTH_CHECK)) {
+                spec.remove(HEALTH_CHECK);
+            }
+            if (field.startsWith("spec.clusterIP") || field.startsWith("spec.ipFamilies")) {
+                OwnFields.removeClusterIps(spec);
+            }
+            if (field.startsWith("spec.ipFamilies")) {
+                spec.remove("ipFamilies");
+            }
+        }
+        return !spec.equals(before);
+    }
+
+    private static List<String> fields(KubernetesClientException rejection) {
+        return Optional.ofNullable(rejection.getStatus())
+                .map(Status::getDetails)
+                .map(details -> details.getCauses().stream()
+                        .map(StatusCause::getField)
+                        .map(String::valueOf)
+                        .toList())
+                .orElse(List.of());
+    }
+
+    /** Describes each node port of the backup that the Service does not have. */
+    static List<String> changedPorts(JsonNode backup, JsonNode service) {
+        List<String> changes = new ArrayList<>();
+        for (JsonNode port : backup.at("/spec/ports")) {
+            service.at("/spec/ports")
+                    .valueStream()
+                    .filter(other -> other.path("port").equals(port.path("port"))
+                            && other.path("protocol").equals(port.path("protocol")))
+                    .forEach(other -> changed(NODE_PORT, port, other).ifPresent(changes::add));
+        }
+        changed(HEALTH_CHECK, backup.path("spec"), service.path("spec")).ifPresent(changes::add);
+        return changes;
+    }
+
+    /** Describes the cluster IP and the IP families, if they are not those of the backup. */
+    static List<String> changedIps(JsonNode backup, JsonNode service) {
+        List<String> changes = new ArrayList<>();
+        changed(CLUSTER_IP, backup.path("spec"), service.path("spec")).ifPresent(changes::add);
+        changed("ipFamilies", backup.path("spec"), service.path("spec")).ifPresent(changes::add);
+        return changes;
+    }
+
+    private static Optional<String> changed(String field, JsonNode before, JsonNode now) {
+        return before.has(field) && !before.get(field).equals(now.get(field))
+                ? Optional.of("%s (%s, was %s)".formatted(field, shown(now.path(field)), shown(before.get(field))))
+                : Optional.empty();
+    }
+
+    private static String shown(JsonNode value) {
+        return value.isArray() ? value.toString() : value.asText("unassigned");
+    }
+}

@@ -1,0 +1,277 @@
+package io.davit.backup.restore;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.davit.backup.content.ObjectJson;
+import io.davit.backup.content.ObjectPath;
+import io.davit.backup.restore.Planned.Action;
+import io.davit.repository.Spool;
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Chooses the PV of a restored PVC: its own if that is free, else a new one. Kubernetes binds a PVC without {@code volumeName} to any unclaimed PV that
+ * fits, whatever data it holds, so a PVC that could get such a PV stays pending instead.
+ *
+ * @see <a href="https://kubernetes.io/docs/concepts/storage/persistent-volumes/#reserving-a-persistentvolume">Reserving a PersistentVolume</a>
+ */
+final class VolumeBinding {
+
+    static final String CLAIMS = "persistentvolumeclaims";
+    static final String VOLUMES = "persistentvolumes";
+
+    private static final String VOLUME_NAME = "/spec/volumeName";
+    private static final String CLASS = "/spec/storageClassName";
+    private static final String CLAIM_REF = "/spec/claimRef";
+    private static final int FORBIDDEN = 403;
+    private static final int TRIES = 3;
+
+    private final ClusterObjects cluster;
+    private final Volumes volumes;
+    private final Tally tally;
+    private final Set<String> restored;
+    private @Nullable List<Unclaimed> unclaimed;
+
+    private record Unclaimed(String name, String storageClass, BigDecimal bytes) {}
+
+    VolumeBinding(ClusterObjects cluster, Volumes volumes, List<Planned> planned, Tally tally) {
+        this.cluster = cluster;
+        this.volumes = volumes;
+        this.tally = tally;
+        this.restored = planned.stream()
+                .filter(each ->
+                        each.action() == Action.CREATE && each.to().resource().equals(VOLUMES))
+                .map(each -> each.to().name())
+                .collect(Collectors.toSet());
+    }
+
+    /**
+     * Sets the volume and the data source of a PVC that is about to be created.
+     *
+     * @param backup the PVC as it was backed up
+     * @return how it differs from the backup; empty if it does not
+     */
+    String prepare(Planned planned, JsonNode backup, ObjectNode claim) {
+        String name = backup.at(VOLUME_NAME).asText();
+        if (name.isEmpty() || volumes.hasSnapshot(planned.from())) {
+            volumes.awaitData(planned, claim);
+            return "";
+        }
+        JsonNode volume = get(volume(name));
+        boolean free = isUnclaimed(volume) && !planned.isMapped();
+        boolean released = isReleasedBy(planned.to(), volume);
+        boolean hasData = volumes.hasData(planned.from());
+        if (released && hasData && isProvisioned(volume)) {
+            return replace(planned, backup, claim, "keeps its current files", false);
+        }
+        if (!free && !released && !isReservedFor(planned.to(), volume) && !restored.contains(name)) {
+            return replace(planned, backup, claim, obstacle(volume), isUnclaimed(volume));
+        }
+        claim.withObject("/spec").put("volumeName", name);
+        if (hasData && (released || (free && isProvisioned(volume)))) {
+            tally.warn(
+                    planned.to(),
+                    "PV %s keeps its current files; conflictPolicies: {volumes: Recreate} restores those of the backup"
+                            .formatted(name));
+        } else {
+            volumes.awaitData(planned, claim);
+        }
+        return "";
+    }
+
+    /** @param exposed whether the PV of the original is unclaimed, so that the copy could be bound to it */
+    private String replace(Planned planned, JsonNode backup, ObjectNode claim, String obstacle, boolean exposed) {
+        volumes.awaitData(planned, claim);
+        String name = backup.at(VOLUME_NAME).asText();
+        String cause = "PV %s %s".formatted(name, obstacle);
+        boolean hasData = volumes.hasData(planned.from());
+        JsonNode annotations = backup.at("/metadata/annotations");
+        boolean provisioned = annotations.has("volume.kubernetes.io/storage-provisioner")
+                || annotations.has("volume.beta.kubernetes.io/storage-provisioner");
+        String className = backup.at(CLASS).asText();
+        JsonNode storageClass = className.isEmpty()
+                ? MissingNode.getInstance()
+                : get(new ObjectPath("storage.k8s.io", "v1", "storageclasses", null, className));
+        boolean dynamic = storageClass.isMissingNode()
+                ? provisioned
+                : !storageClass.path("provisioner").asText().equals("kubernetes.io/no-provisioner");
+        if (dynamic && storageClass.isMissingNode()) {
+            tally.warn(planned.to(), "its StorageClass %s was not found".formatted(className));
+        }
+        boolean pooled = annotations.has("pv.kubernetes.io/bound-by-controller") && !(dynamic && provisioned);
+        if (hasData && pooled && !exposed) {
+            return "its files are restored into another volume of its class: " + cause;
+        }
+        Optional<String> other = dynamic ? unclaimedFor(backup) : Optional.empty();
+        if (dynamic && other.isEmpty()) {
+            if (!hasData) {
+                tally.warn(planned.to(), "gets an empty volume: %s, and its files are not restored".formatted(cause));
+            }
+            return "gets a new volume: " + cause;
+        }
+        String awaited = planned.isMapped() ? name + "-" + planned.to().namespace() : name;
+        claim.withObject("/spec").put("volumeName", awaited);
+        String detail = "stays pending until PV %s is available: %s%s"
+                .formatted(
+                        awaited,
+                        cause,
+                        other.map(", and the unclaimed PV %s may hold other data"::formatted)
+                                .orElse(""));
+        tally.warn(planned.to(), detail);
+        return detail;
+    }
+
+    /**
+     * Binds a pending PVC to the retained PV that it had, which still refers to the UID of the deleted PVC.
+     *
+     * @param created whether {@link #prepare} has reported what else the PVC waits for
+     * @return what was changed; empty if nothing was
+     */
+    String rebind(Planned planned, JsonNode backup, boolean created) {
+        for (int attempt = 1; ; attempt++) {
+            JsonNode claim = get(planned.to());
+            String name = claim.at(VOLUME_NAME).asText();
+            if (name.isEmpty() || claim.at("/status/phase").asText().equals("Bound")) {
+                return "";
+            }
+            JsonNode volume = get(volume(name));
+            String uid = ClusterObjects.uid(claim);
+            if (isUnclaimed(volume)
+                    || isReservedFor(planned.to(), volume)
+                    || volume.at(CLAIM_REF).path("uid").asText().equals(uid)) {
+                return "";
+            }
+            if (!isReleasedBy(planned.to(), volume)
+                    || !name.equals(backup.at(VOLUME_NAME).asText())) {
+                if (!created) {
+                    tally.warn(planned.to(), "is pending: PV %s %s".formatted(name, obstacle(volume)));
+                }
+                return "";
+            }
+            ObjectNode patch = ObjectJson.object();
+            patch.withObject("/metadata").set("resourceVersion", volume.at("/metadata/resourceVersion"));
+            patch.withObject(CLAIM_REF).put("uid", uid).putNull("resourceVersion");
+            try {
+                cluster.merge(volume(name), "", patch);
+                return "bound to the Released PV %s again".formatted(name);
+            } catch (KubernetesClientException e) {
+                if (e.getCode() != ClusterObjects.CONFLICT || attempt == TRIES) {
+                    tally.warn(
+                            planned.to(),
+                            "is pending until spec.claimRef.uid is removed from the Released PV %s: %s"
+                                    .formatted(name, e.getMessage()));
+                    return "";
+                }
+            }
+        }
+    }
+
+    static boolean isProvisioned(JsonNode volume) {
+        return volume.at("/metadata/annotations").has("pv.kubernetes.io/provisioned-by");
+    }
+
+    static boolean isRetained(JsonNode volume) {
+        return volume.at("/spec/persistentVolumeReclaimPolicy").asText().equals("Retain");
+    }
+
+    /** Whether its PVC was deleted. */
+    static boolean isReleased(JsonNode volume) {
+        return Set.of("Released", "Failed").contains(volume.at("/status/phase").asText());
+    }
+
+    private static boolean isUnclaimed(JsonNode volume) {
+        return stays(volume) && !volume.at(CLAIM_REF).has("name");
+    }
+
+    private static boolean isReservedFor(ObjectPath claim, JsonNode volume) {
+        return refersTo(claim, volume) && !volume.at(CLAIM_REF).has("uid");
+    }
+
+    private static boolean isReleasedBy(ObjectPath claim, JsonNode volume) {
+        return refersTo(claim, volume) && volume.at(CLAIM_REF).has("uid") && isRetained(volume);
+    }
+
+    private static boolean refersTo(ObjectPath claim, JsonNode volume) {
+        JsonNode reference = volume.at(CLAIM_REF);
+        return stays(volume)
+                && reference.path("name").asText().equals(claim.name())
+                && reference.path("namespace").asText().equals(claim.namespace());
+    }
+
+    private static boolean stays(JsonNode volume) {
+        return !volume.isMissingNode() && !volume.path("metadata").has("deletionTimestamp");
+    }
+
+    private static String obstacle(JsonNode volume) {
+        if (!stays(volume)) {
+            return volume.isMissingNode() ? "was not found" : "is being deleted";
+        }
+        JsonNode reference = volume.at(CLAIM_REF);
+        return isUnclaimed(volume)
+                ? "belongs to the original PVC"
+                : "is %s, with a claimRef to %s/%s"
+                        .formatted(
+                                volume.at("/status/phase").asText(),
+                                reference.path("namespace").asText(),
+                                reference.path("name").asText());
+    }
+
+    /** Finds a PV that Kubernetes would bind to the PVC rather than provision one. */
+    private synchronized Optional<String> unclaimedFor(JsonNode claim) {
+        if (unclaimed == null) {
+            unclaimed = listUnclaimed();
+        }
+        BigDecimal requested = bytes(claim.at("/spec/resources/requests"));
+        return unclaimed.stream()
+                .filter(each -> each.storageClass().equals(claim.at(CLASS).asText())
+                        && each.bytes().compareTo(requested) >= 0)
+                .map(Unclaimed::name)
+                .findFirst();
+    }
+
+    private List<Unclaimed> listUnclaimed() {
+        List<Unclaimed> found = new ArrayList<>();
+        try (Spool spool = new Spool()) {
+            cluster.list(volume("any"), spool, (path, json) -> {
+                JsonNode volume = ObjectJson.read(path.toString(), json);
+                if (isUnclaimed(volume)) {
+                    found.add(
+                            new Unclaimed(path.name(), volume.at(CLASS).asText(), bytes(volume.at("/spec/capacity"))));
+                }
+            });
+        } catch (KubernetesClientException e) {
+            if (e.getCode() != FORBIDDEN) {
+                throw e;
+            }
+        }
+        return found;
+    }
+
+    private static BigDecimal bytes(JsonNode resources) {
+        return new Quantity(resources.path("storage").asText("0")).getNumericalAmount();
+    }
+
+    /** A user of the command line may have permissions in a namespace only. */
+    private JsonNode get(ObjectPath path) {
+        try {
+            return cluster.get(path).map(JsonNode.class::cast).orElse(MissingNode.getInstance());
+        } catch (KubernetesClientException e) {
+            if (e.getCode() != FORBIDDEN) {
+                throw e;
+            }
+            return MissingNode.getInstance();
+        }
+    }
+
+    private static ObjectPath volume(String name) {
+        return new ObjectPath("", "v1", VOLUMES, null, name);
+    }
+}

@@ -1,0 +1,149 @@
+package io.davit.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
+import static org.awaitility.Awaitility.await;
+
+import io.davit.backup.capture.Capture;
+import io.davit.backup.restore.Restoration;
+import io.davit.backup.verification.Verifier;
+import io.davit.crds.backup.BackupRun;
+import io.davit.crds.backup.Restore;
+import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.runtime.api.KubernetesJson;
+import io.davit.repository.Run;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** A resource whose conversion webhook is down affects only itself. */
+class UnavailableResourceTest {
+
+    private static final String CRD = """
+            apiVersion: apiextensions.k8s.io/v1
+            kind: CustomResourceDefinition
+            metadata: {name: boats.example.com}
+            spec:
+              group: example.com
+              scope: Namespaced
+              names: {plural: boats, kind: Boat}
+              versions:
+              - {name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object}}}
+              - {name: v2, served: true, storage: false, schema: {openAPIV3Schema: {type: object}}}
+              conversion: %s
+            """;
+    private static final String DEAD = """
+            {strategy: Webhook, webhook: {conversionReviewVersions: [v1], clientConfig: {service: {name: absent, namespace: default}}}}""";
+    private static final String BOATS = "/apis/example.com/v2/namespaces/default/boats";
+
+    private final KubernetesJson json = new KubernetesJson();
+
+    @Test
+    void backsUpAndRestoresEverythingElse() {
+        try (TestServer server = new TestServer()) {
+            KubernetesClient client = server.admin();
+            client.getConfiguration().setRequestRetryBackoffLimit(4);
+            client.getConfiguration().setRequestRetryBackoffInterval(5);
+            ApiClient api = new ApiClient(client, json, Duration.ofSeconds(10));
+            client.resource(CRD.formatted("{strategy: None}")).serverSideApply();
+            await().until(() -> canList(api));
+            server.create(client, """
+                    apiVersion: example.com/v2
+                    kind: Boat
+                    metadata: {name: vasa}
+                    ---
+                    apiVersion: v1
+                    kind: ConfigMap
+                    metadata: {name: prices}
+                    """);
+            MemoryRun complete = backUp(client, api);
+            client.resource(CRD.formatted(DEAD)).serverSideApply();
+            await().until(() -> !canList(api));
+
+            MemoryRun partial = backUp(client, api);
+
+            assertThat(complete.run().isPartial()).isFalse();
+            assertThat(partial.paths()).contains("objects/core/v1/configmaps/default/prices");
+            isReportedAsPartial(partial);
+
+            client.configMaps().withName("prices").delete();
+            Restoration restoration = new Restoration(client, api);
+            Restore.Status status = restoration.restore(restore(true), complete, any -> {});
+            assertThat(status.created()).isOne();
+            assertThat(Restoring.failures(status)).startsWith("1 of").contains("boats.example.com/default/vasa");
+
+            // The webhook recovers while the restore runs, as it does when it is part of the backup.
+            status = restoration.restore(restore(false), complete, step -> {
+                if (String.valueOf(step.progress()).startsWith("tries")) {
+                    client.resource(CRD.formatted("{strategy: None}")).serverSideApply();
+                }
+            });
+            assertThat(status.failed()).as(status.toString()).isZero();
+            assertThat(client.configMaps().withName("prices").get()).isNotNull();
+
+            assertThat(restoration.restore(restore(false), partial, any -> {}).warnings())
+                    .singleElement(STRING)
+                    .startsWith("the backup is partial, without boats.example.com");
+        }
+    }
+
+    private void isReportedAsPartial(MemoryRun partial) {
+        Run run = partial.run();
+        BackupRun.Status status = RunStatus.of(new Run(
+                run.id(),
+                run.started(),
+                run.completed(),
+                run.entries(),
+                run.bytes(),
+                run.storedBytes(),
+                run.facts(),
+                Optional.of(new Verifier().verify(partial))));
+        assertThat(status.progress()).isEqualTo("verified, partial: missing boats.example.com");
+        assertThat(RunStatus.verified(status).getReason()).isEqualTo("Partial");
+        assertThat(RunStatus.verified(status).getMessage()).contains("missing boats.example.com");
+
+        SimpleMeterRegistry meters = new SimpleMeterRegistry();
+        BackupRun resource = json.serialization().unmarshal("""
+                apiVersion: davit.io/v1
+                kind: BackupRun
+                metadata: {name: nightly-1}
+                spec: {backupRef: {name: nightly}}
+                """, BackupRun.class);
+        new BackupMeters(meters, InstantSource.system()).ended(resource, status);
+        assertThat(meters.get("davit.backup.runs")
+                        .tag("result", "partial")
+                        .counter()
+                        .count())
+                .isOne();
+    }
+
+    private Restore restore(boolean dryRun) {
+        return json.serialization().unmarshal("""
+                apiVersion: davit.io/v1
+                kind: Restore
+                metadata: {name: back}
+                spec: {backup: nightly, dryRun: %s}
+                """.formatted(dryRun), Restore.class);
+    }
+
+    private static MemoryRun backUp(KubernetesClient client, ApiClient api) {
+        MemoryRun run = new MemoryRun();
+        run.commit(new Capture(client, api)
+                .copy(Backups.of(Backups.namespace("default")), run, any -> {})
+                .facts());
+        return run;
+    }
+
+    private static boolean canList(ApiClient api) {
+        try {
+            api.readBytes(BOATS, "application/json");
+            return true;
+        } catch (KubernetesClientException e) {
+            return false;
+        }
+    }
+}
