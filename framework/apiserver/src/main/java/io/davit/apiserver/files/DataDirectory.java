@@ -25,7 +25,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DataDirectory implements AutoCloseable {
 
-    private static final Set<String> COUNTS_AS_EMPTY = Set.of("lock", "lost+found", "kubeconfig", "pki.new");
+    /** After a disaster, the saved {@code backup.key} is put back before the first start. */
+    private static final Set<String> COUNTS_AS_EMPTY =
+            Set.of("lock", "lost+found", "kubeconfig", "pki.new", "backup.key");
 
     private final Path path;
     private final FileChannel lockFile;
@@ -80,6 +82,7 @@ public final class DataDirectory implements AutoCloseable {
             boolean ours = names.contains("store") || names.contains("pki");
             Optional<String> foreign = names.stream()
                     .filter(name -> !COUNTS_AS_EMPTY.contains(name))
+                    .filter(name -> !(name.equals("backups") && names.contains("backup.key")))
                     .findFirst();
             if (!ours && foreign.isPresent()) {
                 throw new UnusableFileException(path + " is not a Davit data directory and not empty (it has "

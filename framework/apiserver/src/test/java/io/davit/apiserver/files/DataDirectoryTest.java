@@ -45,6 +45,15 @@ class DataDirectoryTest {
     }
 
     @Test
+    void acceptsADirectoryWithOnlyTheSavedBackupKeyAndBackups() throws IOException {
+        Files.writeString(temp.resolve("backup.key"), "key");
+        DataDirectory.open(temp, "--data").close();
+        Files.createDirectory(temp.resolve("backups"));
+        DataDirectory.open(temp, "--data").close();
+        assertThat(temp.resolve("backup.key")).hasContent("key");
+    }
+
+    @Test
     void somebodyElsesDirectoryIsLeftAlone() throws IOException {
         Files.writeString(temp.resolve("thesis.txt"), "Chapter 1");
 
