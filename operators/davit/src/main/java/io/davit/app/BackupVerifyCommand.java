@@ -1,5 +1,6 @@
 package io.davit.app;
 
+import io.davit.repository.RepositoryException;
 import io.davit.backup.verification.Verifier;
 import io.davit.repository.Repository;
 import io.davit.repository.Run;
@@ -40,11 +41,25 @@ final class BackupVerifyCommand implements Callable<Integer> {
             try (RunReader reader = repository.read(found.id())) {
                 verification = new Verifier().verify(reader);
             }
-            repository.add(found.id(), verification);
             out.println(
                     found.id() + (verification.passed() ? " is good: " : " is not good: ") + verification.message());
             out.flush();
+            save(repository, found, verification);
             return verification.passed() ? ExitCode.OK : ExitCode.SOFTWARE;
+        }
+    }
+
+    /** Read-only credentials are enough to verify a run. */
+    private void save(Repository repository, Run found, Verification verification) {
+        try {
+            repository.add(found.id(), verification);
+        } catch (RepositoryException e) {
+            if (e.reason() != RepositoryException.Reason.Denied) {
+                throw e;
+            }
+            PrintWriter err = spec.commandLine().getErr();
+            err.println("Warning: the result was not saved: " + e.getMessage());
+            err.flush();
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.davit.app;
 
+import io.davit.repository.AwsSettings;
 import io.davit.apiserver.files.SavedText;
 import io.davit.repository.DirectoryPlace;
 import io.davit.repository.Key;
@@ -31,8 +32,23 @@ final class RepositoryOption {
     @Option(names = "--endpoint", paramLabel = "URL", description = "The address of an S3 server that is not Amazon's.")
     private @Nullable URI endpoint;
 
-    @Option(names = "--region", paramLabel = "REGION", description = "The bucket's region (default: us-east-1).")
+    @Option(names = "--region", paramLabel = "REGION", description = "The bucket's region (default: AWS_REGION, AWS_DEFAULT_REGION, that of the profile, us-east-1).")
     private @Nullable String region;
+
+    @Option(names = "--profile", paramLabel = "NAME", description = "The AWS profile, which may use SSO (default: AWS_PROFILE).")
+    private @Nullable String profile;
+
+    @Option(
+            names = "--ca-bundle",
+            paramLabel = "FILE",
+            description = "The CA certificates of the S3 server, as PEM (default: AWS_CA_BUNDLE, that of the profile).")
+    private @Nullable Path caBundle;
+
+    @Option(
+            names = "--force-path-style",
+            description = "Names the bucket in the URL's path, not in its host name (default with --endpoint;"
+ + " --force-path-style=false turns it off).")
+    private @Nullable Boolean pathStyle;
 
     @Option(
             names = "--key-file",
@@ -43,10 +59,25 @@ final class RepositoryOption {
     @Option(names = "--password-file", paramLabel = "FILE", description = "The password, in place of a key.")
     private @Nullable Path passwordFile;
 
+    @Option(
+            names = "--kms-endpoint",
+            paramLabel = "SOCKET",
+            description = "The socket of a KMS v2 plugin, such as unix:///run/kms.sock, in place of a key.")
+    private @Nullable String kms;
+
     Repository open() {
-        Key key =
-                passwordFile != null ? password(passwordFile) : key(keyFile == null ? BackupFlags.USUAL_KEY : keyFile);
+        Key key = key();
         return Repository.openExisting(place(), key, InstantSource.system());
+    }
+
+    private Key key() {
+        if (kms == null) {
+            return passwordFile != null ? password(passwordFile) : key(keyFile == null ? BackupFlags.USUAL_KEY : keyFile);
+        }
+        if (keyFile != null || passwordFile != null) {
+            throw new Problem("--kms-endpoint replaces the key: omit --key-file and --password-file");
+        }
+        return Key.ofKms(Path.of(kms.replaceFirst("^unix://", "")));
     }
 
     private Place place() {
@@ -61,11 +92,30 @@ final class RepositoryOption {
         if (parts[0].isEmpty()) {
             throw new Problem("--location names no bucket: it must be like s3://bucket/prefix");
         }
-        S3Bucket bucket = S3Bucket.named(parts[0]).withPrefix(parts.length == 2 ? parts[1] : "");
+        try {
+            return new S3Place(configured(S3Bucket.named(parts[0]).withPrefix(parts.length == 2 ? parts[1] : "")));
+        } catch (IllegalArgumentException e) {
+            throw new Problem("cannot open " + location + ": " + e.getMessage(), e);
+        }
+    }
+
+    private S3Bucket configured(S3Bucket named) {
+        AwsSettings settings = AwsSettings.of(profile);
+        S3Bucket bucket = named.withRegion(region == null ? settings.region() : region);
         if (endpoint != null) {
+            if (endpoint.getHost() == null) {
+                throw new Problem("--endpoint must be a URL such as https://s3.example.com");
+            }
             bucket = bucket.withEndpoint(endpoint);
         }
-        return new S3Place(region == null ? bucket : bucket.withRegion(region));
+        if (profile != null) {
+            bucket = bucket.withProfile(profile);
+        }
+        if (pathStyle != null) {
+            bucket = bucket.withPathStyle(pathStyle);
+        }
+        Path certificates = caBundle == null ? settings.caBundle().orElse(null) : caBundle;
+        return certificates == null ? bucket : bucket.withCaBundle(SavedText.read("the CA bundle", certificates));
     }
 
     private static Key password(Path file) {

@@ -13,7 +13,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** The repository's own key, for each key of a user that opens it: in two files, since everything is lost with it. */
 final class KeyFiles {
 
-    private static final String FOLDER = "keys/";
+    static final String FOLDER = "keys/";
     private static final String FIRST = FOLDER + "1";
     private static final String SECOND = FOLDER + "2";
 

@@ -1,5 +1,9 @@
 package io.davit.repository;
 
+import software.amazon.awssdk.auth.credentials.ProfileCredentialsProvider;
+import software.amazon.awssdk.auth.credentials.AwsCredentialsProviderChain;
+import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
+import org.jspecify.annotations.Nullable;
 import io.davit.pki.Authorities;
 import io.davit.pki.Pem;
 import io.davit.repository.RepositoryException.Reason;
@@ -39,6 +43,7 @@ public final class S3Place implements Place {
     private static final int ATTEMPTS = 6;
     private static final Duration LONGEST_SILENCE = Duration.ofMinutes(1);
 
+    private static final int MOVED_PERMANENTLY = 301;
     private static final int NOT_FOUND = 404;
     private static final int CONFLICT = 409;
     private static final int PRECONDITION_FAILED = 412;
@@ -49,6 +54,7 @@ public final class S3Place implements Place {
     private final S3Bucket bucket;
     private final int attempts;
     private final S3Client client;
+    private volatile @Nullable String folder;
     private volatile Conditions conditions = Conditions.UNKNOWN;
 
     /** What the server makes of writes on the condition that there is no such file. */
@@ -113,7 +119,7 @@ public final class S3Place implements Place {
 
     @Override
     public List<Stored> list(String prefix) {
-        int own = bucket.folder().length();
+        int own = attempt("list", prefix, this::folder).length();
         return attempt(
                 "list",
                 prefix,
@@ -151,7 +157,31 @@ public final class S3Place implements Place {
     }
 
     private String key(String name) {
-        return bucket.folder() + name;
+        return folder() + name;
+    }
+
+    /** A repository that already exists under a prefix such as {@code /west} stays there. */
+    private String folder() {
+        String known = folder;
+        if (known == null) {
+            String literal = bucket.literalFolder();
+            known = !literal.equals(bucket.folder()) && hasRepository(literal) ? literal : bucket.folder();
+            folder = known;
+        }
+        return known;
+    }
+
+    private boolean hasRepository(String prefix) {
+        try {
+            return client.listObjectsV2(list -> list.bucket(bucket.name()).prefix(prefix + KeyFiles.FOLDER)).contents().stream()
+                    .anyMatch(file -> file.key().startsWith(prefix));
+        } catch (S3Exception e) {
+            // Some servers reject such names, and a policy may allow only the other prefix.
+            if (e.statusCode() == 400 || e.statusCode() == 403) {
+                return false;
+            }
+            throw e;
+        }
     }
 
     /** @return false if there is such a file */
@@ -211,10 +241,13 @@ public final class S3Place implements Place {
         if (!(cause instanceof S3Exception answer)) {
             return String.valueOf(cause.getMessage()).contains("credentials")
                     ? new RepositoryException(
-                            Reason.Denied, failed + "there are no credentials; name the Secret that has them", cause)
+                            Reason.Denied,
+                            failed + "there are no credentials; set spec.s3.secretRef of the BackupLocation, or for the"
+                                    + " command line configure them as for the AWS CLI (" + cause.getMessage() + ")",
+                            cause)
                     : new RepositoryException(
                             Reason.Unavailable,
-                            failed + cause.getMessage() + "; check the endpoint and the network",
+                            failed + cause.getMessage() + "; check the endpoint, the CA bundle and the network",
                             cause);
         }
         String code = answer.awsErrorDetails() == null
@@ -233,6 +266,9 @@ public final class S3Place implements Place {
                                 Reason.NoSpace, failed + said + "; raise the quota, or keep fewer runs", cause)
                         : new RepositoryException(
                                 Reason.Denied, failed + said + "; check the credentials, and what they allow", cause);
+            case MOVED_PERMANENTLY ->
+                new RepositoryException(
+                        Reason.Denied, failed + said + "; the bucket is not in the region " + bucket.region(), cause);
             case INSUFFICIENT_STORAGE ->
                 new RepositoryException(
                         Reason.NoSpace, failed + said + "; make room on the server, or keep fewer runs", cause);
@@ -250,18 +286,23 @@ public final class S3Place implements Place {
                 .serviceConfiguration(own -> own.chunkedEncodingEnabled(false))
                 .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
                 .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
-                .overrideConfiguration(all -> all.retryStrategy(AwsRetryStrategy.standardRetryStrategy().toBuilder()
+                .overrideConfiguration(all -> all.defaultProfileName(bucket.profile().orElse(null)).retryStrategy(AwsRetryStrategy.standardRetryStrategy().toBuilder()
                         .maxAttempts(attempts)
                         .build()))
                 .httpClientBuilder(http(bucket));
-        bucket.endpoint().ifPresent(address -> builder.endpointOverride(address).forcePathStyle(true));
+        bucket.endpoint().ifPresent(builder::endpointOverride);
+        builder.forcePathStyle(bucket.pathStyle().orElse(bucket.endpoint().isPresent()));
         return builder.build();
     }
 
     private static AwsCredentialsProvider credentials(S3Bucket bucket) {
         return bucket.credentials()
                 .<AwsCredentialsProvider>map(each -> StaticCredentialsProvider.create(
-                        AwsBasicCredentials.create(each.accessKeyId(), each.secretAccessKey())))
+                        each.sessionToken().isPresent()
+                                ? AwsSessionCredentials.create(each.accessKeyId(), each.secretAccessKey(), each.sessionToken().get())
+                                : AwsBasicCredentials.create(each.accessKeyId(), each.secretAccessKey())))
+                // The chain reports every failure of the profile as an SdkException.
+                .or(() -> bucket.profile().map(name -> AwsCredentialsProviderChain.of(ProfileCredentialsProvider.create(name))))
                 .orElseGet(() -> DefaultCredentialsProvider.builder().build());
     }
 

@@ -67,6 +67,25 @@ class S3FailureTest {
     }
 
     @Test
+    void extraSlashesInAPrefixAreIgnored() {
+        try (S3Place west = new S3Place(server.bucket().withPrefix("/clusters//west"))) {
+            west.create("keys/1", new byte[1]);
+            assertThat(west.list("keys/")).extracting(Place.Stored::name).containsExactly("keys/1");
+        }
+        assertThat(place.list("")).extracting(Place.Stored::name).containsExactly("clusters/west/keys/1");
+    }
+
+    @Test
+    void aRepositoryThatExistsUnderALeadingSlashStaysThere() {
+        server.files.create("/west/keys/1", new byte[1]);
+        try (S3Place west = new S3Place(server.bucket().withPrefix("/west"))) {
+            assertThat(west.read("keys/1")).hasSize(1);
+            west.create("runs/a", new byte[1]);
+        }
+        assertThat(place.list("")).extracting(Place.Stored::name).containsExactly("/west/keys/1", "/west/runs/a");
+    }
+
+    @Test
     void aServerThatIsGoneIsUnavailable() {
         server.close();
         assertThatThrownBy(() -> place.list("runs/"))

@@ -1,5 +1,10 @@
 package io.davit.repository;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.time.InstantSource;
+import org.junit.jupiter.api.Test;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -26,6 +31,17 @@ class S3PlaceTest extends PlaceContract {
     @AfterAll
     static void stop() throws InterruptedException {
         server.close();
+    }
+
+    @Test
+    void aPrefixMayStartWithASlash() {
+        Key key = Key.of(Key.random());
+        Repository.open(new S3Place(server.bucket().withPrefix("/west")), key, InstantSource.system()).close();
+        for (String prefix : List.of("/west", "west", "west/")) {
+            try (Repository repository = Repository.openExisting(new S3Place(server.bucket().withPrefix(prefix)), key, InstantSource.system())) {
+                assertThat(repository.problems()).isEmpty();
+            }
+        }
     }
 
     @Override
