@@ -90,6 +90,9 @@ spec:
                 required:
                 - url
                 type: object
+              readOnly:
+                description: 'If true, the location is used only for restores: nothing is written or deleted.'
+                type: boolean
               s3:
                 description: A bucket of Amazon S3 or of another server with its API.
                 properties:
@@ -104,6 +107,9 @@ spec:
                   endpoint:
                     description: 'The server''s address. By default it is that of Amazon''s region.'
                     type: string
+                  forcePathStyle:
+                    description: 'Whether the bucket is part of the URL''s path instead of its host name. The default is true with an endpoint, and false without.'
+                    type: boolean
                   prefix:
                     description: The beginning of all names in the bucket, such as clusters/west.
                     type: string
@@ -111,7 +117,7 @@ spec:
                     description: By default us-east-1.
                     type: string
                   secretRef:
-                    description: 'A Secret with accessKeyId and secretAccessKey. By default credentials come from the operator''s environment.'
+                    description: 'A Secret with accessKeyId, secretAccessKey and optionally sessionToken. By default credentials come from the operator''s environment.'
                     properties:
                       name:
                         type: string
@@ -123,6 +129,8 @@ spec:
             x-kubernetes-validations:
             - message: 'say where copies go: directory, s3 or git'
               rule: '[has(self.directory), has(self.s3), has(self.git)].filter(x, x).size() == 1'
+            - message: a Git location cannot be read-only, because nothing is restored from it
+              rule: '!has(self.git) || !has(self.readOnly) || !self.readOnly'
           status:
             properties:
               conditions:

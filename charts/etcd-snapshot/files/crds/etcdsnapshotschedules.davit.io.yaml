@@ -86,6 +86,26 @@ spec:
                 default: false
                 description: No snapshots are started while this is true. Changes are still kept.
                 type: boolean
+              takeover:
+                description: Applies retention also to the snapshots of other clusters, which are kept otherwise.
+                properties:
+                  by:
+                    description: 'The cluster that takes over: the UID of its namespace kube-system. In any other cluster the takeover has no effect.'
+                    type: string
+                    x-kubernetes-validations:
+                    - message: must not be blank
+                      rule: 'self.matches(''\\S'')'
+                  from:
+                    description: The UIDs of the clusters whose runs it takes over; unknown stands for runs that record no cluster.
+                    items:
+                      pattern: '\S'
+                      type: string
+                    minItems: 1
+                    type: array
+                required:
+                - by
+                - from
+                type: object
               timeZone:
                 description: The time zone of the schedule, such as Europe/Berlin. The default is UTC.
                 type: string

@@ -85,7 +85,17 @@ public class Backup extends CustomResource<Backup.Spec, Backup.Status> implement
             @JsonPropertyDescription("The BackupLocation in this namespace that the copies go to."
                     + " By default it is the operator's own.")
             @Nullable
-            LocalObjectReference locationRef) {}
+            LocalObjectReference locationRef,
+
+            @JsonPropertyDescription("Applies retention also to the runs of other clusters, which are kept otherwise.")
+            @Nullable
+            Takeover takeover) {
+
+        /** Without a takeover. */
+        public Spec(@Nullable String source, @Nullable List<Source> sources, @Nullable String schedule, @Nullable String timeZone, boolean suspend, ConcurrencyPolicy concurrencyPolicy, @Nullable Long startingDeadlineSeconds, @Nullable Integer retention, @Nullable Gfs gfs, @Nullable LocalObjectReference locationRef) {
+            this(source, sources, schedule, timeZone, suspend, concurrencyPolicy, startingDeadlineSeconds, retention, gfs, locationRef, null);
+        }
+    }
 
     /** Grandfather, father and son: how many days, weeks, months and years have a run each. */
     @ValidationRule(

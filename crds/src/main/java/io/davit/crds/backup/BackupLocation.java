@@ -20,6 +20,9 @@ public class BackupLocation extends CustomResource<BackupLocation.Spec, BackupLo
     @ValidationRule(
             value = "[has(self.directory), has(self.s3), has(self.git)].filter(x, x).size() == 1",
             message = "say where copies go: directory, s3 or git")
+    @ValidationRule(
+            value = "!has(self.git) || !has(self.readOnly) || !self.readOnly",
+            message = "a Git location cannot be read-only, because nothing is restored from it")
     public record Spec(
             @JsonPropertyDescription(
                     "A directory below the one that the operator keeps backups in, such as a mounted volume.")
@@ -36,7 +39,17 @@ public class BackupLocation extends CustomResource<BackupLocation.Spec, BackupLo
             @JsonPropertyDescription("What copies are encrypted with. By default the operator makes a key"
                     + " and keeps it in the Secret davit-backup-key of this namespace: save it elsewhere, too.")
             @Nullable
-            Encryption encryption) {}
+            Encryption encryption,
+
+            @JsonPropertyDescription("If true, the location is used only for restores: nothing is written or deleted.")
+            @Nullable
+            Boolean readOnly) {
+
+        /** A writable location. */
+        public Spec(@Nullable Directory directory, @Nullable S3 s3, @Nullable Git git, @Nullable Encryption encryption) {
+            this(directory, s3, git, encryption, null);
+        }
+    }
 
     public record Directory(
             @NotBlank @JsonPropertyDescription("Relative, such as team-a.")
@@ -56,13 +69,24 @@ public class BackupLocation extends CustomResource<BackupLocation.Spec, BackupLo
             @JsonPropertyDescription("By default us-east-1.") @Nullable
             String region,
 
-            @JsonPropertyDescription("A Secret with accessKeyId and secretAccessKey."
+            @JsonPropertyDescription("A Secret with accessKeyId, secretAccessKey and optionally sessionToken."
                     + " By default credentials come from the operator's environment.")
             @Nullable
             LocalObjectReference secretRef,
 
             @JsonPropertyDescription("The certificates that the server's is trusted by, as PEM.") @Nullable
-            String caBundle) {}
+            String caBundle,
+
+            @JsonPropertyDescription("Whether the bucket is part of the URL's path instead of its host name."
+                    + " The default is true with an endpoint, and false without.")
+            @Nullable
+            Boolean forcePathStyle) {
+
+        /** With the default addressing style. */
+        public S3(String bucket, @Nullable String prefix, @Nullable String endpoint, @Nullable String region, @Nullable LocalObjectReference secretRef, @Nullable String caBundle) {
+            this(bucket, prefix, endpoint, region, secretRef, caBundle, null);
+        }
+    }
 
     public record Git(
             @NotBlank @JsonPropertyDescription("Such as https://git.example.com/ops/cluster.git.")

@@ -1,5 +1,6 @@
 package io.davit.crds.etcd;
 
+import io.davit.crds.backup.Takeover;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.crd.generator.annotation.PrinterColumn;
 import io.fabric8.generator.annotation.Default;
@@ -49,7 +50,17 @@ public class EtcdSnapshotSchedule extends CustomResource<EtcdSnapshotSchedule.Sp
             @JsonPropertyDescription("The BackupLocation in this namespace that the copies go to."
                     + " By default it is the operator's own.")
             @Nullable
-            LocalObjectReference locationRef) {}
+            LocalObjectReference locationRef,
+
+            @JsonPropertyDescription("Applies retention also to the snapshots of other clusters, which are kept otherwise.")
+            @Nullable
+            Takeover takeover) {
+
+        /** Without a takeover. */
+        public Spec(@Nullable EtcdConnection etcd, String schedule, @Nullable String timeZone, boolean suspend, int retention, boolean keepChanges, @Nullable LocalObjectReference locationRef) {
+            this(etcd, schedule, timeZone, suspend, retention, keepChanges, locationRef, null);
+        }
+    }
 
     public record Status(
             @PrinterColumn(name = "Last Verified")

@@ -2,6 +2,7 @@ package io.davit.backup;
 
 import static io.davit.operator.Resources.name;
 
+import io.davit.copies.retention.Ownership;
 import io.davit.copies.Trouble;
 import io.davit.copies.schedule.Due;
 import io.davit.copies.schedule.TimeSuffix;
@@ -66,12 +67,17 @@ public final class BackupPlans {
 
     /** After each run, too; here for rules that change, and for days on which nothing runs. */
     @External(keep = true, every = "1h")
-    void retention(Backup backup, Progress<Void> progress) {
+    Ownership.Notice retention(Backup backup, Progress<Ownership.Notice> progress) {
         try {
-            housekeeping.tidy(backup);
+            return housekeeping.tidy(backup);
         } catch (RuntimeException e) {
             throw Trouble.of(e).retry(backup);
         }
+    }
+
+    @Reported
+    Optional<Condition> foreignRuns(Backup backup, Optional<Ownership.Notice> retention) {
+        return retention.flatMap(Ownership.Notice::condition);
     }
 
     @Reported

@@ -1,5 +1,6 @@
 package io.davit.backup;
 
+import io.davit.copies.retention.Ownership;
 import io.davit.backup.capture.Capture;
 import io.davit.backup.capture.UnsettledSnapshots;
 import io.davit.backup.git.GitLocations;
@@ -47,13 +48,13 @@ final class Housekeeping {
     }
 
     /** The same for a Backup whose location is not open. */
-    void tidy(Backup backup) {
+    Ownership.Notice tidy(Backup backup) {
         if (git.has(backup)) {
             OldRunsWithoutCopy.of(runs(backup), clock.instant()).forEach(api::delete);
-        } else {
-            try (Repository repository = locations.open(backup)) {
-                tidy(backup, repository);
-            }
+            return Ownership.Notice.NONE;
+        }
+        try (Repository repository = locations.open(backup)) {
+            return tidy(backup, repository);
         }
     }
 
@@ -67,13 +68,22 @@ final class Housekeeping {
     }
 
     /** A BackupRun goes before its copy: if this is cut off in between, the copy goes the next time. */
-    void tidy(Backup backup, Repository repository) {
+    Ownership.Notice tidy(Backup backup, Repository repository) {
         Instant now = clock.instant();
         String namespace = backup.getMetadata().getNamespace();
         String name = backup.getMetadata().getName();
         List<BackupRun> runs = runs(backup);
+        if (repository.isReadOnly()) {
+            OldRunsWithoutCopy.of(runs, now).forEach(api::delete);
+            return Ownership.Notice.NONE;
+        }
+        Ownership ownership = Ownership.of(
+                repository.runs(namespace + "/" + name),
+                locations.cluster(),
+                backup.getSpec().takeover(),
+                copy -> runs.stream().anyMatch(run -> RunFacts.isOf(copy, run)));
         List<Run> expired = Retention.of(backup.getSpec(), Schedules.zone(backup))
-                .expired(repository.runs(namespace + "/" + name), now);
+                .expired(ownership.own(), now);
         for (Run copy : withoutRestored(expired)) {
             runs.stream()
                     .filter(run -> run.getMetadata().getName().equals(copy.id().name()) && RunFacts.isOf(copy, run))
@@ -85,6 +95,7 @@ final class Housekeeping {
         OldRunsWithoutCopy.of(runs, now).forEach(api::delete);
         garbage.collect(backup, repository);
         settleSnapshots(namespace + "/" + name, runs, repository, now);
+        return ownership.notice();
     }
 
     /** Of runs that nobody goes on with, since their BackupRuns were deleted. */

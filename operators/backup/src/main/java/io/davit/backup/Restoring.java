@@ -163,9 +163,7 @@ final class Restoring {
     }
 
     private static RunId newest(Repository repository, String series) {
-        return repository.runs(series).stream()
-                .filter(Run::isVerified)
-                .findFirst()
+        return repository.newestVerified(series)
                 .orElseThrow(() -> new RepositoryException(
                         Reason.Missing,
                         "the location has no verified copy of Backup %s; spec.run can name another one"

@@ -33,6 +33,7 @@ final class BackupDescribeCommand implements Runnable {
         try (Repository repository = location.open()) {
             Run found = run.find(repository);
             out.println("Run:        " + found.id());
+            out.println("Cluster:    " + found.cluster().orElse("unknown"));
             out.println("Started:    " + found.started());
             out.println("Completed:  " + found.completed());
             out.println("Size:       " + TextTable.size(found.bytes()) + ", of which "

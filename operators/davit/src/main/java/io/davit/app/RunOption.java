@@ -1,5 +1,10 @@
 package io.davit.app;
 
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+import io.davit.repository.RunId;
+import java.io.PrintWriter;
+import java.util.Optional;
 import io.davit.repository.Repository;
 import io.davit.repository.Run;
 import java.util.List;
@@ -22,14 +27,21 @@ final class RunOption {
             description = "The run's name (default: the newest verified one).")
     private @Nullable String run;
 
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec command;
+
     /** All of the Backup, newest first. */
     static List<Run> of(Repository repository, String backup) {
-        String series = backup.contains("/") ? backup : "default/" + backup;
+        String series = series(backup);
         List<Run> runs = repository.runsWithUntested(series);
         if (runs.isEmpty()) {
             throw new Problem("there is no run of %s here: see davit backup list".formatted(series));
         }
         return runs;
+    }
+
+    private static String series(String backup) {
+        return backup.contains("/") ? backup : "default/" + backup;
     }
 
     static Run find(List<Run> runs, String name) {
@@ -41,13 +53,19 @@ final class RunOption {
     }
 
     Run find(Repository repository) {
-        List<Run> runs = of(repository, backup);
-        return run != null
-                ? find(runs, run)
-                : runs.stream()
-                        .filter(Run::isVerified)
-                        .findFirst()
-                        .orElseThrow(() -> new Problem("no run of %s was verified: name one of them"
-                                .formatted(runs.getFirst().id().series())));
+        String series = series(backup);
+        String name = run;
+        if (name != null) {
+            return repository.run(new RunId(series, name)).orElseGet(() -> find(of(repository, backup), name));
+        }
+        Optional<Run> verified = repository.newestVerified(series);
+        Run newest = of(repository, backup).getFirst();
+        Run found = verified.orElseThrow(() -> new Problem("no run of %s was verified: name one of them".formatted(series)));
+        if (!newest.id().equals(found.id())) {
+            PrintWriter err = command.commandLine().getErr();
+            err.printf("Warning: using %s, because the newer %s is not verified%n", found.id().name(), newest.id().name());
+            err.flush();
+        }
+        return found;
     }
 }

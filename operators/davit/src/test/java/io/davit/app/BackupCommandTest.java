@@ -76,7 +76,7 @@ class BackupCommandTest {
         assertThat(read("list")).isEqualTo(1);
         assertThat(said.toString()).contains("not tried", "verifications/", "is not what was written");
         assertThat(read("verify", "nightly")).isEqualTo(1);
-        assertThat(said.toString()).contains("no run of default/nightly was verified: name one of them");
+        assertThat(said.toString()).contains("the newest run of default/nightly may be damaged", "verifications/");
         assertThat(read("verify", "nightly", newest)).isZero();
         Path files = temp.resolve("files");
         assertThat(read("restore", "nightly", "--to", files.toString())).isZero();

@@ -2,6 +2,7 @@ package io.davit.etcd;
 
 import static io.davit.operator.Resources.name;
 
+import io.davit.copies.retention.Ownership;
 import io.davit.copies.BackupException;
 import io.davit.copies.Trouble;
 import io.davit.copies.schedule.Due;
@@ -154,12 +155,17 @@ public final class EtcdSnapshotSchedules {
     }
 
     @External(keep = true, every = "1h")
-    void retention(EtcdSnapshotSchedule schedule, Progress<Void> progress) {
+    Ownership.Notice retention(EtcdSnapshotSchedule schedule, Progress<Ownership.Notice> progress) {
         try {
-            expiry.tidy(schedule);
+            return expiry.tidy(schedule);
         } catch (RepositoryException | BackupException e) {
             throw Trouble.of(e).retry(schedule);
         }
+    }
+
+    @Reported
+    Optional<Condition> foreignRuns(EtcdSnapshotSchedule schedule, Optional<Ownership.Notice> retention) {
+        return retention.flatMap(Ownership.Notice::condition);
     }
 
     /** Whether the schedule is {@code Ready}: only while everything until now can be restored. */

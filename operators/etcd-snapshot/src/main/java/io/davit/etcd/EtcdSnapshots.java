@@ -17,6 +17,7 @@ import java.util.Optional;
         resources = "secrets",
         verbs = {"get", "create"})
 @RbacRule(apiGroups = "davit.io", resources = "backuplocations", verbs = "get")
+@RbacRule(resources = "namespaces", resourceNames = "kube-system", verbs = "get", allNamespaces = true)
 public final class EtcdSnapshots {
 
     private final Taking taking;

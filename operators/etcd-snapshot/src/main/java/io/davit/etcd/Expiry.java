@@ -1,5 +1,6 @@
 package io.davit.etcd;
 
+import io.davit.copies.retention.Ownership;
 import io.davit.copies.location.Locations;
 import io.davit.copies.retention.Retention;
 import io.davit.crds.etcd.EtcdSnapshot;
@@ -44,17 +45,28 @@ final class Expiry {
     }
 
     /** An EtcdSnapshot goes before its copy: if this is cut off in between, the copy goes the next time. */
-    void tidy(EtcdSnapshotSchedule schedule) {
+    Ownership.Notice tidy(EtcdSnapshotSchedule schedule) {
         forgetFailures(schedule);
         Instant now = clock.instant();
         String namespace = schedule.getMetadata().getNamespace();
         String series = Series.ofSchedule(namespace, schedule.getMetadata().getName());
         try (Repository repository =
                 locations.open(namespace, schedule.getSpec().locationRef())) {
-            List<Run> copies = repository.runs(series);
+            if (repository.isReadOnly()) {
+                return Ownership.Notice.NONE;
+            }
+            Set<String> objects = api.list(SNAPSHOTS, Set.of(namespace))
+                    .map(snapshot -> snapshot.getMetadata().getUid())
+                    .collect(Collectors.toSet());
+            Ownership ownership = Ownership.of(
+                    repository.runs(series),
+                    locations.cluster(),
+                    schedule.getSpec().takeover(),
+                    copy -> objects.contains(SnapshotFacts.of(copy).objectUid()));
+            List<Run> copies = ownership.own();
             List<Run> expired =
                     new Retention(schedule.getSpec().retention(), null, ZoneOffset.UTC).expired(copies, now);
-            forgetChanges(repository, copies, expired);
+            forgetChanges(repository, withoutSharedChanges(ownership), expired);
             for (Run copy : expired) {
                 api.list(SNAPSHOTS, Set.of(namespace))
                         .filter(snapshot -> SnapshotFacts.of(copy)
@@ -68,7 +80,18 @@ final class Expiry {
                 repository.collectGarbage();
             }
             mergeChanges(repository, copies);
+            return ownership.notice();
         }
+    }
+
+    /** The own snapshots, except those whose changes a snapshot of another cluster needs, too. */
+    private static List<Run> withoutSharedChanges(Ownership ownership) {
+        Set<String> shared = ownership.foreign().stream()
+                .map(copy -> SnapshotFacts.of(copy).history())
+                .collect(Collectors.toSet());
+        return ownership.own().stream()
+                .filter(copy -> !shared.contains(SnapshotFacts.of(copy).history()))
+                .toList();
     }
 
     /** Not while somebody reads them for a test. The next time is soon enough. */

@@ -86,7 +86,7 @@ final class Following {
         try (Repository repository =
                 locations.open(namespace, schedule.getSpec().locationRef())) {
             Optional<Run> newest =
-                    repository.runs(series).stream().filter(Run::isVerified).findFirst();
+                    repository.localRuns(series).stream().filter(Run::isVerified).findFirst();
             if (newest.isEmpty()) {
                 return needsSnapshot(null, "there is no verified snapshot to go on from");
             }

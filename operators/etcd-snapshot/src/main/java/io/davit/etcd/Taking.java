@@ -195,7 +195,7 @@ final class Taking {
     private static void proveChanges(Repository repository, SnapshotCopies copies, Run copy) throws IOException {
         long revision = SnapshotFacts.of(copy).revision();
         String history = SnapshotFacts.of(copy).history();
-        Optional<Run> earlier = repository.runs(copy.id().series()).stream()
+        Optional<Run> earlier = repository.localRuns(copy.id().series()).stream()
                 .filter(run -> run.isVerified()
                         && SnapshotFacts.of(run).history().equals(history)
                         && SnapshotFacts.of(run).revision() < revision)

@@ -1,5 +1,6 @@
 package io.davit.repository;
 
+import java.util.Optional;
 import io.davit.repository.Manifest.Pack;
 import io.davit.repository.Place.Stored;
 import io.davit.repository.RepositoryException.Reason;
@@ -34,7 +35,7 @@ final class Beginning {
         this.clock = clock;
     }
 
-    RunWriter begin(RunId id) {
+    RunWriter begin(RunId id, Optional<String> cluster) {
         long writer = ThreadLocalRandom.current().nextLong();
         Slot slot = names.of(id, writer);
         Mark mark = Mark.leave(place, slot, clock);
@@ -43,7 +44,7 @@ final class Beginning {
             KnownChunks known = new KnownChunks();
             Map<PackId, Pack> packs = find(id, known);
             Packer packer = new Packer(place, secrets, writer, known, packs);
-            return new Writer(place, documents, clock, id, slot, mark, new Cutter(secrets), packer);
+            return new Writer(place, documents, clock, id, cluster, slot, mark, new Cutter(secrets), packer);
         } catch (RuntimeException e) {
             Mark.remove(place, slot);
             throw e;

@@ -1,5 +1,6 @@
 package io.davit.repository;
 
+import io.davit.repository.RepositoryException.Reason;
 import io.davit.model.json.Json;
 import io.davit.repository.Place.Stored;
 import java.time.Instant;
@@ -28,6 +29,9 @@ final class Catalog {
     private static final Comparator<Run> NEWEST_FIRST = Comparator.comparing(Run::started)
             .thenComparing(run -> run.id().toString())
             .reversed();
+
+    /** In a verification: when its run started. */
+    private static final String STARTED = "started";
 
     private final Place place;
     private final Documents documents;
@@ -72,9 +76,7 @@ final class Catalog {
 
     /** Newest first. */
     Listing list(String beginning) {
-        Map<Slot, List<String>> verified = place.list(Slot.VERIFICATIONS + beginning).stream()
-                .map(Stored::name)
-                .collect(Collectors.groupingBy(Slot::of));
+        Map<Slot, List<String>> verified = verified(beginning);
         List<Slot> slots = slots(beginning);
         forgetAllBut(slots, verified, beginning);
         List<Run> doubtful = Collections.synchronizedList(new ArrayList<>());
@@ -95,7 +97,7 @@ final class Catalog {
             Slot slot, List<String> verified, List<Run> doubtful, List<RepositoryException> problems) {
         Optional<Run> readable = Optional.empty();
         try {
-            Run run = remembered(runs, slot.manifest(), _ -> manifest(slot).run());
+            Run run = run(slot);
             readable = Optional.of(with(Optional.empty(), run));
             return verified.isEmpty()
                     ? readable
@@ -111,6 +113,71 @@ final class Catalog {
             }
             return Optional.empty();
         }
+    }
+
+    private Run run(Slot slot) {
+        return remembered(runs, slot.manifest(), _ -> manifest(slot).run());
+    }
+
+    /** The first damaged or lost file that hides a run which may have started after this time. */
+    Optional<RepositoryException> damageAfter(String beginning, Instant time) {
+        Map<Slot, List<String>> verified = verified(beginning);
+        Set<Slot> slots = new HashSet<>(slots(beginning));
+        slots.addAll(verified.keySet());
+        return slots.stream()
+                .flatMap(slot -> damageAfter(slot, verified.getOrDefault(slot, List.of()), time).stream())
+                .findFirst();
+    }
+
+    private Optional<RepositoryException> damageAfter(Slot slot, List<String> verified, Instant time) {
+        boolean readable = false;
+        try {
+            boolean newer = run(slot).started().isAfter(time);
+            readable = true;
+            if (newer) {
+                latest(slot, verified);
+            }
+            return Optional.empty();
+        } catch (RepositoryException e) {
+            if (e.reason() != Reason.Damaged && e.reason() != Reason.Missing) {
+                throw e;
+            }
+            // A lost manifest shows only in the verifications that it leaves behind.
+            boolean matters = readable
+                    ? e.reason() == Reason.Damaged
+                    : started(verified).map(time::isBefore).orElse(e.reason() == Reason.Damaged);
+            return matters ? Optional.of(e) : Optional.empty();
+        }
+    }
+
+    /** Whether the verification without a manifest is all that shows that the newest run of a series is lost. */
+    boolean isOfLostRun(String verification) {
+        return started(List.of(verification))
+                .flatMap(lost -> list(Slot.of(verification).series()).readable().stream()
+                        .findFirst()
+                        .filter(newest -> newest.started().isBefore(lost)))
+                .isPresent();
+    }
+
+    /** When a run started at the latest, according to its verifications. */
+    private Optional<Instant> started(List<String> verified) {
+        for (String file : verified) {
+            try {
+                ObjectNode json = documents.read(file);
+                return Optional.of(Instant.parse(json.path(json.has(STARTED) ? STARTED : "time").asString()));
+            } catch (RepositoryException e) {
+                if (e.reason() != Reason.Damaged && e.reason() != Reason.Missing) {
+                    throw e;
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Map<Slot, List<String>> verified(String beginning) {
+        return place.list(Slot.VERIFICATIONS + beginning).stream()
+                .map(Stored::name)
+                .collect(Collectors.groupingBy(Slot::of));
     }
 
     private Optional<Verification> latest(Slot slot, List<String> files) {
@@ -134,9 +201,8 @@ final class Catalog {
     /** Adds what became of verifying the run. Earlier results go, also those of a clock that was ahead. */
     void add(Slot slot, Verification verification) {
         List<String> before = verifications(slot);
-        String file = slot.verifications()
-                + Long.toHexString(ThreadLocalRandom.current().nextLong());
         ObjectNode json = Json.object()
+                .put(STARTED, run(slot).started().toString())
                 .put("time", verification.time().toString())
                 .put("passed", verification.passed())
                 .put("compared", verification.compared())
@@ -144,7 +210,13 @@ final class Catalog {
                 .put("unrestorable", verification.unrestorable());
         ObjectNode causes = json.putObject("unrestorableObjects");
         verification.unrestorableObjects().forEach(each -> causes.put(each.object(), each.cause()));
-        documents.create(file, json);
+        // Twice: a run whose only result was lost would look untested, and a restore would use an older one.
+        for (int copy = 0; copy < 2; copy++) {
+            documents.create(
+                    slot.verifications()
+                            + Long.toHexString(ThreadLocalRandom.current().nextLong()),
+                    json);
+        }
         before.forEach(place::delete);
     }
 

@@ -78,7 +78,7 @@ final class Collection {
 
     Collected run() {
         verifications.stream()
-                .filter(file -> !decided.contains(Slot.of(file.name())))
+                .filter(file -> !decided.contains(Slot.of(file.name())) && !catalog.isOfLostRun(file.name()))
                 .forEach(orphan -> place.delete(orphan.name()));
         Set<String> deleted = deleteCondemned();
         place.list(Blocks.DAMAGED).stream()

@@ -1,5 +1,7 @@
 package io.davit.repository;
 
+import java.time.Instant;
+import java.util.function.Supplier;
 import io.davit.repository.RepositoryException.Reason;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -22,8 +24,21 @@ public final class Repository implements AutoCloseable {
     private final Documents documents;
     private final Catalog catalog;
     private final SlotNames names;
+    private final Supplier<Optional<String>> cluster;
+
+    private Repository(Repository other, Supplier<Optional<String>> cluster) {
+        this.place = other.place;
+        this.clock = other.clock;
+        this.keys = other.keys;
+        this.secrets = other.secrets;
+        this.documents = other.documents;
+        this.catalog = other.catalog;
+        this.names = other.names;
+        this.cluster = cluster;
+    }
 
     private Repository(Place place, Key key, InstantSource clock) {
+        this.cluster = Optional::empty;
         this.place = place;
         this.clock = clock;
         this.keys = new KeyFiles(place);
@@ -52,12 +67,26 @@ public final class Repository implements AutoCloseable {
     }
 
     /**
+     * The same repository as one cluster uses it: new runs record that {@linkplain Run#cluster cluster}.
+     *
+     * @param uid is called only when it is needed
+     */
+    public Repository usedBy(Supplier<String> uid) {
+        return new Repository(this, () -> Optional.of(uid.get()));
+    }
+
+    /** Whether every change is rejected. */
+    public boolean isReadOnly() {
+        return place instanceof ReadOnlyPlace;
+    }
+
+    /**
      * Begins a run. Whoever began the same one earlier and did not complete it can't do so any more.
      *
      * @throws RepositoryException with {@link Reason#Exists} if the run is there
      */
     public RunWriter begin(RunId id) {
-        return new Beginning(place, secrets, documents, catalog, names, clock).begin(id);
+        return new Beginning(place, secrets, documents, catalog, names, clock).begin(id, cluster.get());
     }
 
     /** The complete runs of all series, newest first, without those that are damaged: see {@link #problems}. */
@@ -70,7 +99,39 @@ public final class Repository implements AutoCloseable {
         return catalog.list(names.ofSeries(series)).runs();
     }
 
-    /** The same with those whose verification alone is damaged: they count as not tested. */
+    /** The complete runs of a series, newest first, without those that record another cluster than the one that {@linkplain #usedBy uses} it. */
+    public List<Run> localRuns(String series) {
+        Optional<String> own = cluster.get();
+        return runs(series).stream()
+                .filter(run -> own.isEmpty() || run.cluster().isEmpty() || run.cluster().equals(own))
+                .toList();
+    }
+
+    /**
+     * The run that a restore uses by default: the newest verified one. A cluster that has verified runs of its own gets none of another cluster.
+     *
+     * @throws RepositoryException if a run that may be newer is damaged or lost
+     */
+    public Optional<Run> newestVerified(String series) {
+        List<Run> verified = runs(series).stream().filter(Run::isVerified).toList();
+        Optional<String> own = cluster.get();
+        Optional<Run> newest = verified.stream()
+                .filter(run -> own.isPresent() && run.cluster().equals(own))
+                .findFirst()
+                .or(() -> verified.stream().findFirst());
+        catalog.damageAfter(names.ofSeries(series), newest.map(Run::started).orElse(Instant.MIN))
+                .ifPresent(damage -> {
+                    String alternative = newest.map(run -> ". To restore the older " + run.id().name() + ", name it")
+                            .orElse("");
+                    throw new RepositoryException(
+                            Reason.Damaged,
+                            "the newest run of %s may be damaged: %s%s".formatted(series, damage.getMessage(), alternative),
+                            damage);
+                });
+        return newest;
+    }
+
+    /** The runs of all series with those whose verification alone is damaged: they count as not tested. */
     public List<Run> runsWithUntested() {
         return catalog.list("").readable();
     }

@@ -26,9 +26,17 @@ public record Run(
     /** The fact that names what the writer could not read. */
     public static final String MISSING = "missing";
 
+    /** The fact that identifies the cluster. */
+    static final String CLUSTER = "clusterUid";
+
     /** Whether the run lacks part of what it was meant to contain. */
     public boolean isPartial() {
         return !facts.path(MISSING).isEmpty();
+    }
+
+    /** The cluster that wrote the run; empty if the writer did not record it. */
+    public Optional<String> cluster() {
+        return facts.path(CLUSTER).stringValueOpt();
     }
 
     public boolean isVerified() {

@@ -42,6 +42,11 @@ record Slot(String name) {
         return VERIFICATIONS + name + MORE;
     }
 
+    /** How the names of all slots of its series begin. */
+    String series() {
+        return name.substring(0, name.indexOf('-', name.indexOf('-') + 1) + 1);
+    }
+
     /** The number of the writer, which begins the names of its packs. */
     long writer() {
         return HexFormat.fromHexDigitsToLong(name, name.lastIndexOf('-') + 1, name.length());

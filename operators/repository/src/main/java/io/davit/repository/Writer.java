@@ -22,6 +22,7 @@ final class Writer implements RunWriter {
     private final Documents documents;
     private final InstantSource clock;
     private final RunId id;
+    private final Optional<String> cluster;
     private final Slot slot;
     private final Mark mark;
     private final Cutter cutter;
@@ -36,6 +37,7 @@ final class Writer implements RunWriter {
             Documents documents,
             InstantSource clock,
             RunId id,
+            Optional<String> cluster,
             Slot slot,
             Mark mark,
             Cutter cutter,
@@ -44,6 +46,7 @@ final class Writer implements RunWriter {
         this.documents = documents;
         this.clock = clock;
         this.id = id;
+        this.cluster = cluster;
         this.slot = slot;
         this.mark = mark;
         this.cutter = cutter;
@@ -146,6 +149,8 @@ final class Writer implements RunWriter {
         Counted sorted = new Counted(items.sorted());
         EntryList.Root list = new EntryList(packer).write(sorted);
         packer.finish();
+        ObjectNode recorded = facts.deepCopy();
+        cluster.ifPresent(uid -> recorded.put(Run.CLUSTER, uid));
         Run run = new Run(
                 id,
                 started,
@@ -153,7 +158,7 @@ final class Writer implements RunWriter {
                 sorted.entries,
                 sorted.bytes,
                 packer.stored(),
-                facts.deepCopy(),
+                recorded,
                 Optional.empty());
         // If the answer gets lost it may be there all the same.
         decided = true;

@@ -57,7 +57,7 @@ public final class Restoration {
         String name = run.run().id().name();
         Choice choice = Choice.of(restore.getSpec());
         ClusterObjects cluster = new ClusterObjects(api, dryRun);
-        Contents contents = new Contents(run, choice, cluster);
+        Contents contents = new Contents(ForeignSchedules.suspended(run, api), choice, cluster);
         Map<String, Entry> data = data(run);
 
         Tally beginning = new Tally(name, 0, progress);

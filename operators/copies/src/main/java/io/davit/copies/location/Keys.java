@@ -52,7 +52,10 @@ final class Keys {
         String namespace = location.getMetadata().getNamespace();
         BackupLocation.Encryption encryption = location.getSpec().encryption();
         if (encryption == null) {
-            return own(namespace, location);
+            // A new key could not open what a read-only location has.
+            return Locations.isReadOnly(location)
+                    ? of(secret(namespace, new LocalObjectReference(SECRET)))
+                    : own(namespace, location);
         }
         return encryption.kms() != null
                 ? Key.ofKms(socket(encryption.kms().endpoint()))

@@ -1,5 +1,7 @@
 package io.davit.copies.location;
 
+import java.util.Optional;
+import io.davit.repository.ReadOnlyPlace;
 import io.davit.copies.BackupException;
 import io.davit.crds.backup.Backup;
 import io.davit.crds.backup.BackupLocation;
@@ -33,6 +35,7 @@ public final class Locations {
 
     private final ApiClient api;
     private final Keys keys;
+    private final ClusterIdentity identity;
     private final Home home;
     private final String namespace;
     private final Function<Path, Place> directories;
@@ -51,10 +54,16 @@ public final class Locations {
             InstantSource clock) {
         this.api = api;
         this.keys = new Keys(api, events);
+        this.identity = new ClusterIdentity(api);
         this.home = home;
         this.namespace = namespace;
         this.directories = directories;
         this.clock = clock;
+    }
+
+    /** The UID of this cluster, which each run records. */
+    public String cluster() {
+        return identity.uid();
     }
 
     public Repository open(Backup backup) {
@@ -65,13 +74,15 @@ public final class Locations {
         return open(restore.getMetadata().getNamespace(), restore.getSpec().locationRef());
     }
 
-    /** Tries whether copies can be written, and looks for damage. */
+    /** Checks that the location can be opened and, unless it is read-only, written, and looks for damage. */
     public BackupLocation.Status check(BackupLocation location) {
         Place place = place(location);
-        try (Repository repository = Repository.open(place, keys.of(location), clock)) {
-            String probe = "probe/" + UUID.randomUUID();
-            place.create(probe, new byte[1]);
-            place.delete(probe);
+        try (Repository repository = open(location, place)) {
+            if (!repository.isReadOnly()) {
+                String probe = "probe/" + UUID.randomUUID();
+                place.create(probe, new byte[1]);
+                place.delete(probe);
+            }
             List<RepositoryException> problems = repository.problems();
             if (!problems.isEmpty()) {
                 throw problems.getFirst();
@@ -95,12 +106,13 @@ public final class Locations {
      */
     public Repository open(String where, @Nullable LocalObjectReference reference) {
         if (reference != null) {
-            return open(find(where, reference));
+            BackupLocation location = find(where, reference);
+            return open(location, place(location));
         }
         Path own = home.own();
         Path keyFile = home.keyFile();
         Key key = keyFile == null ? keys.own(namespace, null) : Keys.of(keyFile);
-        return Repository.open(directories.apply(own), key, clock);
+        return Repository.open(directories.apply(own), key, clock).usedBy(identity::uid);
     }
 
     /** A Secret that a location names, which somebody may still have to make. */
@@ -108,8 +120,18 @@ public final class Locations {
         return keys.secret(location.getMetadata().getNamespace(), reference);
     }
 
-    private Repository open(BackupLocation location) {
-        return Repository.open(place(location), keys.of(location), clock);
+    static boolean isReadOnly(BackupLocation location) {
+        return Boolean.TRUE.equals(location.getSpec().readOnly());
+    }
+
+    private Repository open(BackupLocation location, Place place) {
+        Key key = keys.of(location);
+        if (!isReadOnly(location)) {
+            return Repository.open(place, key, clock).usedBy(identity::uid);
+        }
+        String message = "BackupLocation %s is read-only: use another location, or remove spec.readOnly"
+                .formatted(Resources.name(location));
+        return Repository.openExisting(new ReadOnlyPlace(place, message), key, clock).usedBy(identity::uid);
     }
 
     private Place place(BackupLocation location) {
@@ -142,8 +164,15 @@ public final class Locations {
         }
         if (settings.secretRef() != null) {
             Secret secret = secret(location, settings.secretRef());
-            bucket = bucket.withCredentials(
-                    Resources.text(secret, "accessKeyId"), Resources.text(secret, "secretAccessKey"));
+            bucket = bucket.withCredentials(new S3Bucket.Credentials(
+                    Resources.text(secret, "accessKeyId"),
+                    Resources.text(secret, "secretAccessKey"),
+                    Optional.of("sessionToken")
+                            .filter(secret.getData()::containsKey)
+                            .map(key -> Resources.text(secret, key).strip())));
+        }
+        if (settings.forcePathStyle() != null) {
+            bucket = bucket.withPathStyle(settings.forcePathStyle());
         }
         return new S3Place(bucket);
     }

@@ -17,7 +17,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How long the copies of a Backup are kept. Only verified ones count, and the newest of them always stays.
+ * How long the copies of a Backup are kept. Only verified ones count. The newest of them always stays, and so does the newest complete one.
  *
  * @param newest how many of the newest are kept; null if there is no such rule
  * @param periods for how many days, weeks, months and years one is kept; null if there is no such rule
@@ -59,6 +59,7 @@ public record Retention(@Nullable Integer newest, Backup.@Nullable Gfs periods, 
     private Set<RunId> kept(List<Run> verified) {
         Set<RunId> kept = new HashSet<>();
         verified.stream().limit(newest == null ? 1 : Math.max(1, newest)).forEach(run -> kept.add(run.id()));
+        verified.stream().filter(Retention::isComplete).findFirst().ifPresent(run -> kept.add(run.id()));
         if (periods != null) {
             keep(verified, periods.daily(), day -> day, kept);
             keep(verified, periods.weekly(), Retention::week, kept);
@@ -66,6 +67,10 @@ public record Retention(@Nullable Integer newest, Backup.@Nullable Gfs periods, 
             keep(verified, periods.yearly(), day -> day.withDayOfYear(1), kept);
         }
         return kept;
+    }
+
+    private static boolean isComplete(Run run) {
+        return run.verification().filter(result -> result.unrestorable() == 0).isPresent();
     }
 
     private static LocalDate week(LocalDate day) {

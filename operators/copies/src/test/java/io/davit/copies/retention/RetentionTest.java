@@ -88,6 +88,18 @@ class RetentionTest {
     }
 
     @Test
+    void partlyRestorableRunsNeverExpireTheLastCompleteOne() {
+        List<Run> runs = List.of(run("2026-12-16T03:00"), run("2026-12-17T03:00"), partly("2026-12-18T03:00"), partly("2026-12-19T03:00"));
+        assertThat(left(new Retention(1, null, ZoneOffset.UTC), runs, NOW)).isEqualTo("12-17T03 12-19T03");
+    }
+
+    private static Run partly(String time) {
+        Run run = run(time);
+        Verification result = new Verification(run.started(), true, 2, "", 1, List.of());
+        return new Run(run.id(), run.started(), run.completed(), 2, 1, 1, run.facts(), Optional.of(result));
+    }
+
+    @Test
     void keepsAllWithoutRules() {
         assertThat(new Retention(null, null, ZoneOffset.UTC)
                         .expired(List.of(run("2020-01-01T00:00"), run("2026-01-01T00:00")), NOW))

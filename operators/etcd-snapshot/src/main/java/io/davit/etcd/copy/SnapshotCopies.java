@@ -78,7 +78,7 @@ public final class SnapshotCopies {
 
     /** That of the snapshot before, unless etcd has begun another one since: as another cluster, or by going back. */
     private String history(RunId id, Member member, long cluster) {
-        Optional<Run> before = repository.runs(id.series()).stream()
+        Optional<Run> before = repository.localRuns(id.series()).stream()
                 .findFirst()
                 .filter(run -> SnapshotFacts.of(run).cluster() == cluster);
         if (before.isEmpty()) {

@@ -1,0 +1,105 @@
+package io.davit.backup.restore;
+
+import io.davit.copies.location.ClusterIdentity;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.davit.backup.content.ObjectJson;
+import io.davit.backup.content.ObjectPath;
+import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.runtime.api.Kind;
+import io.davit.repository.Entry;
+import io.davit.repository.Run;
+import io.davit.repository.RunReader;
+import io.fabric8.kubernetes.api.model.Namespace;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.io.ByteArrayInputStream;
+import java.io.InputStream;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Reads a run of another cluster with its Backups and EtcdSnapshotSchedules suspended, since they point to that cluster's locations. */
+final class ForeignSchedules implements RunReader {
+
+    private static final String ANNOTATION = "davit.io/suspend-reason";
+    private static final String REASON = "restored from another cluster; set spec.suspend to false to resume";
+    private static final Set<String> RESOURCES = Set.of("backups.davit.io", "etcdsnapshotschedules.davit.io");
+    private static final Kind<Namespace> NAMESPACES = Kind.of(Namespace.class);
+
+    private final RunReader run;
+
+    private ForeignSchedules(RunReader run) {
+        this.run = run;
+    }
+
+    /** Returns the run itself if it has no schedules, or is known to be of this cluster. */
+    static RunReader suspended(RunReader run, ApiClient api) {
+        try (Stream<Entry> entries = run.entries()) {
+            return entries.anyMatch(ForeignSchedules::isSchedule) && !isOfThisCluster(run, api)
+                    ? new ForeignSchedules(run)
+                    : run;
+        }
+    }
+
+    /** For a run that records no cluster, any namespace that still has its UID is proof. */
+    private static boolean isOfThisCluster(RunReader run, ApiClient api) {
+        try (Stream<Entry> entries = run.entries()) {
+            return run.run()
+                    .cluster()
+                    .map(uid -> uid.equals(new ClusterIdentity(api).uid()))
+                    .orElseGet(() -> entries.anyMatch(entry -> isPresentNamespace(run, entry, api)));
+        } catch (KubernetesClientException e) {
+            if (e.getCode() == 403) {
+                return false;
+            }
+            throw e;
+        }
+    }
+
+    private static boolean isPresentNamespace(RunReader run, Entry entry, ApiClient api) {
+        return ObjectPath.parse(entry.path())
+                .filter(path -> path.resource().equals("namespaces"))
+                .flatMap(path -> api.get(NAMESPACES, null, path.name()))
+                .filter(present -> ClusterObjects.uid(ObjectJson.read(entry.path(), run.read(entry)))
+                        .equals(present.getMetadata().getUid()))
+                .isPresent();
+    }
+
+    private static boolean isSchedule(Entry entry) {
+        return ObjectPath.parse(entry.path())
+                .filter(path -> RESOURCES.contains(path.resource()))
+                .isPresent();
+    }
+
+    @Override
+    public byte[] read(Entry entry) {
+        byte[] content = run.read(entry);
+        if (!isSchedule(entry)) {
+            return content;
+        }
+        ObjectNode schedule = ObjectJson.read(entry.path(), content);
+        if (!schedule.at("/spec/suspend").asBoolean()) {
+            schedule.withObject("/spec").put("suspend", true);
+            schedule.withObject("/metadata/annotations").put(ANNOTATION, REASON);
+        }
+        return ObjectJson.write(schedule);
+    }
+
+    @Override
+    public InputStream open(Entry entry) {
+        return isSchedule(entry) ? new ByteArrayInputStream(read(entry)) : run.open(entry);
+    }
+
+    @Override
+    public Run run() {
+        return run.run();
+    }
+
+    @Override
+    public Stream<Entry> entries() {
+        return run.entries();
+    }
+
+    @Override
+    public void close() {
+        run.close();
+    }
+}

@@ -1,0 +1,65 @@
+package io.davit.copies.retention;
+
+import io.davit.crds.backup.Takeover;
+import io.davit.repository.Run;
+import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.api.model.ConditionBuilder;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Divides the runs of a schedule into those that a cluster's retention counts and may delete, and those that it leaves alone.
+ *
+ * @param cluster its UID
+ */
+public record Ownership(String cluster, List<Run> own, List<Run> foreign) {
+
+    /** Stands for the cluster of runs that record none. */
+    private static final String UNKNOWN = "unknown";
+
+    /** @param hasObject whether the object that wrote a run is in this cluster: the only proof for a run that records no cluster */
+    public static Ownership of(List<Run> runs, String cluster, @Nullable Takeover takeover, Predicate<Run> hasObject) {
+        List<String> taken = takeover != null && takeover.by().equals(cluster) ? takeover.from() : List.of();
+        Map<Boolean, List<Run>> parts = runs.stream()
+                .collect(Collectors.partitioningBy(run -> taken.contains(writer(run))
+                        || run.cluster().map(cluster::equals).orElseGet(() -> hasObject.test(run))));
+        return new Ownership(cluster, parts.getOrDefault(true, List.of()), parts.getOrDefault(false, List.of()));
+    }
+
+    private static String writer(Run run) {
+        return run.cluster().orElse(UNKNOWN);
+    }
+
+    /** What the owner of the schedule is told. */
+    public Notice notice() {
+        return new Notice(
+                cluster,
+                foreign.size(),
+                foreign.stream().map(Ownership::writer).distinct().sorted().toList());
+    }
+
+    /** How many runs retention leaves alone, and which clusters wrote them. */
+    public record Notice(String cluster, int runs, List<String> writers) {
+
+        /** For a location without runs of other clusters. */
+        public static final Notice NONE = new Notice("", 0, List.of());
+
+        public Optional<Condition> condition() {
+            if (runs == 0) {
+                return Optional.empty();
+            }
+            return Optional.of(new ConditionBuilder()
+                    .withType("ForeignRuns")
+                    .withStatus("True")
+                    .withReason("NotTakenOver")
+                    .withMessage(("Retention ignores runs that this cluster is not known to have written (%d)."
+                                    + " If no other cluster needs them, set spec.takeover to {by: %s, from: %s}")
+                            .formatted(runs, cluster, writers))
+                    .build());
+        }
+    }
+}

@@ -1,0 +1,167 @@
+package io.davit.repository;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.davit.model.json.Json;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Whichever single file is damaged or removed, a restore is exact or fails and names the file. {@code -Ddavit.damage.seeds} tries more repositories. */
+class RandomDamageTest {
+
+    private static final Key KEY = Key.of(Key.random());
+    private static final String SERIES = "shop/nightly";
+
+    private enum Damage {
+        REMOVE,
+        FLIP_BIT,
+        TRUNCATE,
+        EMPTY,
+        APPEND,
+        OVERWRITE
+    }
+
+    private final MemoryPlace place = new MemoryPlace();
+    private final Map<RunId, Map<String, byte[]>> written = new HashMap<>();
+    private Instant now = Instant.parse("2026-12-21T01:00:00Z");
+
+    static LongStream seeds() {
+        return LongStream.range(0, Long.getLong("davit.damage.seeds", 4));
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void aRestoreIsExactOrNamesTheDamage(long seed) {
+        Random random = new Random(seed);
+        RunId newest = writeRuns(random);
+        Map<String, byte[]> intact = new TreeMap<>(place.files);
+        int failures = 0;
+        for (Map.Entry<String, byte[]> file : intact.entrySet()) {
+            for (Damage damage : Damage.values()) {
+                place.files.clear();
+                place.files.putAll(intact);
+                place.files.remove(file.getKey());
+                damaged(file.getValue(), damage, random).ifPresent(bytes -> place.files.put(file.getKey(), bytes));
+                String what = damage + " " + file.getKey();
+                try {
+                    Repository repository = open();
+                    RunId chosen = repository.newestVerified(SERIES).orElseThrow().id();
+                    assertThat(chosen).as(what).isEqualTo(newest);
+                    assertThat(read(repository, chosen)).as(what).containsExactlyInAnyOrderEntriesOf(written.get(chosen));
+                } catch (RepositoryException e) {
+                    assertThat(e).as(what).hasMessageContaining(file.getKey());
+                    failures++;
+                }
+            }
+        }
+        assertThat(failures).isBetween(1, intact.size() * Damage.values().length / 2);
+    }
+
+    @Test
+    void aManifestThatIsCutToAnyLengthIsNamed() {
+        String manifest = manifestOf(writeRuns(new Random(1)));
+        byte[] intact = place.read(manifest);
+        for (int length = 0; length < 40; length++) {
+            place.files.put(manifest, Arrays.copyOf(intact, length));
+            assertThatThrownBy(() -> open().newestVerified(SERIES)).hasMessageContaining(manifest);
+        }
+    }
+
+    @Test
+    void aLostRunIsReportedUntilThereIsANewerOne() {
+        String manifest = manifestOf(writeRuns(new Random(1)));
+        place.delete(manifest);
+        open().collectGarbage();
+        assertThatThrownBy(() -> open().newestVerified(SERIES)).hasMessageContainingAll(manifest, "name it");
+
+        RunId next = write("next", Map.of("a", new byte[1]));
+        open().collectGarbage();
+        assertThat(open().newestVerified(SERIES).map(Run::id)).contains(next);
+        assertThat(place.list(Slot.of(manifest).verifications())).isEmpty();
+    }
+
+    @Test
+    void damageToAnOlderRunDoesNotBlockTheNewest() {
+        RunId newest = writeRuns(new Random(1));
+        place.files.put(manifestOf(new RunId(SERIES, "run-1")), new byte[100]);
+        assertThat(open().newestVerified(SERIES).map(Run::id)).contains(newest);
+    }
+
+    private String manifestOf(RunId id) {
+        SlotNames names = new SlotNames(new Secrets(new KeyFiles(place).open(KEY)));
+        return place.list(Slot.MANIFESTS + names.of(id)).getFirst().name();
+    }
+
+    private Repository open() {
+        return Repository.open(place, KEY, () -> now);
+    }
+
+    /** Runs that share content, and the garbage of a deleted one. Returns the newest. */
+    private RunId writeRuns(Random random) {
+        Map<String, byte[]> contents = new TreeMap<>();
+        RunId last = write("run-0", Map.of("deleted", bytes(random, 100)));
+        open().delete(last);
+        for (int run = 1; run <= 3; run++) {
+            for (int change = 0; change < 10; change++) {
+                contents.put("objects/" + random.nextInt(20), bytes(random, random.nextInt(2000)));
+            }
+            contents.put("volumes/" + random.nextInt(2), bytes(random, random.nextInt(2 * Cutter.SMALLEST)));
+            last = write("run-" + run, contents);
+        }
+        open().collectGarbage();
+        return last;
+    }
+
+    private RunId write(String name, Map<String, byte[]> contents) {
+        now = now.plus(Duration.ofHours(1));
+        RunId id = new RunId(SERIES, name);
+        Repository repository = open();
+        try (RunWriter writer = repository.begin(id)) {
+            contents.forEach(writer::add);
+            writer.commit(Json.object());
+        }
+        repository.add(id, new Verification(now, true, contents.size(), "equal"));
+        written.put(id, Map.copyOf(contents));
+        return id;
+    }
+
+    private static Map<String, byte[]> read(Repository repository, RunId id) {
+        Map<String, byte[]> contents = new HashMap<>();
+        try (RunReader reader = repository.read(id)) {
+            reader.entries().forEach(entry -> contents.put(entry.path(), reader.read(entry)));
+        }
+        return contents;
+    }
+
+    private static Optional<byte[]> damaged(byte[] intact, Damage damage, Random random) {
+        return switch (damage) {
+            case REMOVE -> Optional.empty();
+            case FLIP_BIT -> {
+                byte[] flipped = intact.clone();
+                flipped[random.nextInt(intact.length)] ^= (byte) (1 << random.nextInt(8));
+                yield Optional.of(flipped);
+            }
+            case TRUNCATE -> Optional.of(Arrays.copyOf(intact, random.nextInt(intact.length)));
+            case EMPTY -> Optional.of(new byte[0]);
+            case APPEND -> Optional.of(Arrays.copyOf(intact, intact.length + 1 + random.nextInt(100)));
+            case OVERWRITE -> Optional.of(bytes(random, intact.length));
+        };
+    }
+
+    private static byte[] bytes(Random random, int length) {
+        byte[] bytes = new byte[length];
+        random.nextBytes(bytes);
+        return bytes;
+    }
+}
