@@ -92,8 +92,29 @@ public class Backup extends CustomResource<Backup.Spec, Backup.Status> implement
             Takeover takeover) {
 
         /** Without a takeover. */
-        public Spec(@Nullable String source, @Nullable List<Source> sources, @Nullable String schedule, @Nullable String timeZone, boolean suspend, ConcurrencyPolicy concurrencyPolicy, @Nullable Long startingDeadlineSeconds, @Nullable Integer retention, @Nullable Gfs gfs, @Nullable LocalObjectReference locationRef) {
-            this(source, sources, schedule, timeZone, suspend, concurrencyPolicy, startingDeadlineSeconds, retention, gfs, locationRef, null);
+        public Spec(
+                @Nullable String source,
+                @Nullable List<Source> sources,
+                @Nullable String schedule,
+                @Nullable String timeZone,
+                boolean suspend,
+                ConcurrencyPolicy concurrencyPolicy,
+                @Nullable Long startingDeadlineSeconds,
+                @Nullable Integer retention,
+                @Nullable Gfs gfs,
+                @Nullable LocalObjectReference locationRef) {
+            this(
+                    source,
+                    sources,
+                    schedule,
+                    timeZone,
+                    suspend,
+                    concurrencyPolicy,
+                    startingDeadlineSeconds,
+                    retention,
+                    gfs,
+                    locationRef,
+                    null);
         }
     }
 

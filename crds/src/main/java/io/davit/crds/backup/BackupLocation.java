@@ -46,7 +46,8 @@ public class BackupLocation extends CustomResource<BackupLocation.Spec, BackupLo
             Boolean readOnly) {
 
         /** A writable location. */
-        public Spec(@Nullable Directory directory, @Nullable S3 s3, @Nullable Git git, @Nullable Encryption encryption) {
+        public Spec(
+                @Nullable Directory directory, @Nullable S3 s3, @Nullable Git git, @Nullable Encryption encryption) {
             this(directory, s3, git, encryption, null);
         }
     }
@@ -83,7 +84,13 @@ public class BackupLocation extends CustomResource<BackupLocation.Spec, BackupLo
             Boolean forcePathStyle) {
 
         /** With the default addressing style. */
-        public S3(String bucket, @Nullable String prefix, @Nullable String endpoint, @Nullable String region, @Nullable LocalObjectReference secretRef, @Nullable String caBundle) {
+        public S3(
+                String bucket,
+                @Nullable String prefix,
+                @Nullable String endpoint,
+                @Nullable String region,
+                @Nullable LocalObjectReference secretRef,
+                @Nullable String caBundle) {
             this(bucket, prefix, endpoint, region, secretRef, caBundle, null);
         }
     }

@@ -1,7 +1,7 @@
 package io.davit.crds.etcd;
 
-import io.davit.crds.backup.Takeover;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.davit.crds.backup.Takeover;
 import io.fabric8.crd.generator.annotation.PrinterColumn;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
@@ -52,12 +52,20 @@ public class EtcdSnapshotSchedule extends CustomResource<EtcdSnapshotSchedule.Sp
             @Nullable
             LocalObjectReference locationRef,
 
-            @JsonPropertyDescription("Applies retention also to the snapshots of other clusters, which are kept otherwise.")
+            @JsonPropertyDescription(
+                    "Applies retention also to the snapshots of other clusters, which are kept otherwise.")
             @Nullable
             Takeover takeover) {
 
         /** Without a takeover. */
-        public Spec(@Nullable EtcdConnection etcd, String schedule, @Nullable String timeZone, boolean suspend, int retention, boolean keepChanges, @Nullable LocalObjectReference locationRef) {
+        public Spec(
+                @Nullable EtcdConnection etcd,
+                String schedule,
+                @Nullable String timeZone,
+                boolean suspend,
+                int retention,
+                boolean keepChanges,
+                @Nullable LocalObjectReference locationRef) {
             this(etcd, schedule, timeZone, suspend, retention, keepChanges, locationRef, null);
         }
     }

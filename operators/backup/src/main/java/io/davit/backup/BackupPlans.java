@@ -2,8 +2,8 @@ package io.davit.backup;
 
 import static io.davit.operator.Resources.name;
 
-import io.davit.copies.retention.Ownership;
 import io.davit.copies.Trouble;
+import io.davit.copies.retention.Ownership;
 import io.davit.copies.schedule.Due;
 import io.davit.copies.schedule.TimeSuffix;
 import io.davit.crds.backup.Backup;

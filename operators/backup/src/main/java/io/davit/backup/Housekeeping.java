@@ -1,10 +1,10 @@
 package io.davit.backup;
 
-import io.davit.copies.retention.Ownership;
 import io.davit.backup.capture.Capture;
 import io.davit.backup.capture.UnsettledSnapshots;
 import io.davit.backup.git.GitLocations;
 import io.davit.copies.location.Locations;
+import io.davit.copies.retention.Ownership;
 import io.davit.copies.retention.Retention;
 import io.davit.crds.backup.Backup;
 import io.davit.crds.backup.BackupRun;
@@ -82,8 +82,8 @@ final class Housekeeping {
                 locations.cluster(),
                 backup.getSpec().takeover(),
                 copy -> runs.stream().anyMatch(run -> RunFacts.isOf(copy, run)));
-        List<Run> expired = Retention.of(backup.getSpec(), Schedules.zone(backup))
-                .expired(ownership.own(), now);
+        List<Run> expired =
+                Retention.of(backup.getSpec(), Schedules.zone(backup)).expired(ownership.own(), now);
         for (Run copy : withoutRestored(expired)) {
             runs.stream()
                     .filter(run -> run.getMetadata().getName().equals(copy.id().name()) && RunFacts.isOf(copy, run))

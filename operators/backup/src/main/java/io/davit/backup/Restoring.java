@@ -10,7 +10,6 @@ import io.davit.crds.backup.Restore.Change;
 import io.davit.repository.Repository;
 import io.davit.repository.RepositoryException;
 import io.davit.repository.RepositoryException.Reason;
-import io.davit.repository.Run;
 import io.davit.repository.RunId;
 import io.davit.repository.RunReader;
 import java.time.Instant;
@@ -163,7 +162,8 @@ final class Restoring {
     }
 
     private static RunId newest(Repository repository, String series) {
-        return repository.newestVerified(series)
+        return repository
+                .newestVerified(series)
                 .orElseThrow(() -> new RepositoryException(
                         Reason.Missing,
                         "the location has no verified copy of Backup %s; spec.run can name another one"

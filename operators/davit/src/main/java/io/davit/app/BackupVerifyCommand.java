@@ -1,8 +1,8 @@
 package io.davit.app;
 
-import io.davit.repository.RepositoryException;
 import io.davit.backup.verification.Verifier;
 import io.davit.repository.Repository;
+import io.davit.repository.RepositoryException;
 import io.davit.repository.Run;
 import io.davit.repository.RunReader;
 import io.davit.repository.Verification;

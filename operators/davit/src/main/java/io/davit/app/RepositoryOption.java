@@ -1,7 +1,7 @@
 package io.davit.app;
 
-import io.davit.repository.AwsSettings;
 import io.davit.apiserver.files.SavedText;
+import io.davit.repository.AwsSettings;
 import io.davit.repository.DirectoryPlace;
 import io.davit.repository.Key;
 import io.davit.repository.Place;
@@ -32,10 +32,17 @@ final class RepositoryOption {
     @Option(names = "--endpoint", paramLabel = "URL", description = "The address of an S3 server that is not Amazon's.")
     private @Nullable URI endpoint;
 
-    @Option(names = "--region", paramLabel = "REGION", description = "The bucket's region (default: AWS_REGION, AWS_DEFAULT_REGION, that of the profile, us-east-1).")
+    @Option(
+            names = "--region",
+            paramLabel = "REGION",
+            description =
+                    "The bucket's region (default: AWS_REGION, AWS_DEFAULT_REGION, that of the profile, us-east-1).")
     private @Nullable String region;
 
-    @Option(names = "--profile", paramLabel = "NAME", description = "The AWS profile, which may use SSO (default: AWS_PROFILE).")
+    @Option(
+            names = "--profile",
+            paramLabel = "NAME",
+            description = "The AWS profile, which may use SSO (default: AWS_PROFILE).")
     private @Nullable String profile;
 
     @Option(
@@ -47,7 +54,7 @@ final class RepositoryOption {
     @Option(
             names = "--force-path-style",
             description = "Names the bucket in the URL's path, not in its host name (default with --endpoint;"
- + " --force-path-style=false turns it off).")
+                    + " --force-path-style=false turns it off).")
     private @Nullable Boolean pathStyle;
 
     @Option(
@@ -72,7 +79,9 @@ final class RepositoryOption {
 
     private Key key() {
         if (kms == null) {
-            return passwordFile != null ? password(passwordFile) : key(keyFile == null ? BackupFlags.USUAL_KEY : keyFile);
+            return passwordFile != null
+                    ? password(passwordFile)
+                    : key(keyFile == null ? BackupFlags.USUAL_KEY : keyFile);
         }
         if (keyFile != null || passwordFile != null) {
             throw new Problem("--kms-endpoint replaces the key: omit --key-file and --password-file");

@@ -1,15 +1,15 @@
 package io.davit.app;
 
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
-import io.davit.repository.RunId;
-import java.io.PrintWriter;
-import java.util.Optional;
 import io.davit.repository.Repository;
 import io.davit.repository.Run;
+import io.davit.repository.RunId;
+import java.io.PrintWriter;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /** Which run of a Backup a command reads. */
 final class RunOption {
@@ -60,10 +60,13 @@ final class RunOption {
         }
         Optional<Run> verified = repository.newestVerified(series);
         Run newest = of(repository, backup).getFirst();
-        Run found = verified.orElseThrow(() -> new Problem("no run of %s was verified: name one of them".formatted(series)));
+        Run found = verified.orElseThrow(
+                () -> new Problem("no run of %s was verified: name one of them".formatted(series)));
         if (!newest.id().equals(found.id())) {
             PrintWriter err = command.commandLine().getErr();
-            err.printf("Warning: using %s, because the newer %s is not verified%n", found.id().name(), newest.id().name());
+            err.printf(
+                    "Warning: using %s, because the newer %s is not verified%n",
+                    found.id().name(), newest.id().name());
             err.flush();
         }
         return found;

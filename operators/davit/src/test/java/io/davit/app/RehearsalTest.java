@@ -2,7 +2,6 @@ package io.davit.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.awaitility.Awaitility;
 import io.davit.copies.location.Home;
 import io.davit.repository.DirectoryPlace;
 import io.davit.repository.Key;
@@ -23,6 +22,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,7 +49,8 @@ class RehearsalTest {
             List<String> ofProduction = runsOf(production);
             assertThat(ofProduction).hasSize(2);
 
-            rehearsal.finish("Restore", "trial", "{backup: all, resources: [backups.davit.io, etcdsnapshotschedules.davit.io]}");
+            rehearsal.finish(
+                    "Restore", "trial", "{backup: all, resources: [backups.davit.io, etcdsnapshotschedules.davit.io]}");
             assertThat(rehearsal.isSuspended(BACKUP)).isTrue();
             assertThat(rehearsal.isSuspended(SCHEDULE)).isTrue();
 
@@ -66,11 +67,16 @@ class RehearsalTest {
             assertThat(production.isSuspended(BACKUP)).isFalse();
 
             for (String kind : List.of(BACKUP, SCHEDULE)) {
-                rehearsal.resource(kind, "all").patch(
-                        PatchContext.of(PatchType.JSON_MERGE),
-                        "{\"spec\": {\"takeover\": {\"by\": \"%s\", \"from\": [\"%s\"]}}}".formatted(rehearsal.uid(), production.uid()));
+                rehearsal
+                        .resource(kind, "all")
+                        .patch(
+                                PatchContext.of(PatchType.JSON_MERGE),
+                                "{\"spec\": {\"takeover\": {\"by\": \"%s\", \"from\": [\"%s\"]}}}"
+                                        .formatted(rehearsal.uid(), production.uid()));
             }
-            Awaitility.await().atMost(30, TimeUnit.SECONDS).until(() -> runsOf(production).isEmpty());
+            Awaitility.await()
+                    .atMost(30, TimeUnit.SECONDS)
+                    .until(() -> runsOf(production).isEmpty());
             assertThat(runsOf(rehearsal)).containsExactly("of-rehearsal", "of-rehearsal");
             for (String kind : List.of(BACKUP, SCHEDULE)) {
                 rehearsal.await(kind, "all", status -> !status.contains("ForeignRuns"));
@@ -83,27 +89,40 @@ class RehearsalTest {
         Path fixture = Path.of("../repository/src/test/resources/releases/1271ef77");
         Path archive = temp.resolve("backups/namespaces/default/archive");
         FileSystemUtils.copyRecursively(fixture.resolve("repository"), archive);
-        cluster.client.resource("""
+        cluster.client
+                .resource("""
                 apiVersion: v1
                 kind: Secret
                 metadata: {name: davit-backup-key, namespace: default}
                 data: {key: %s}
-                """.formatted(Files.readString(fixture.resolve("backup.key")).strip())).create();
+                """.formatted(
+                                Files.readString(fixture.resolve("backup.key")).strip()))
+                .create();
         cluster.create("BackupLocation", "archive", "{directory: {path: archive}, readOnly: true}");
         cluster.await("BackupLocation", "archive", "runs=2");
-        cluster.finish("Restore", "old", "{backup: shop/nightly, locationRef: {name: archive}, resources: [configmaps]}");
-        assertThat(cluster.client.configMaps().inNamespace("shop").withName("settings").get().getData()).containsEntry("currency", "EUR");
+        cluster.finish(
+                "Restore", "old", "{backup: shop/nightly, locationRef: {name: archive}, resources: [configmaps]}");
+        assertThat(cluster.client
+                        .configMaps()
+                        .inNamespace("shop")
+                        .withName("settings")
+                        .get()
+                        .getData())
+                .containsEntry("currency", "EUR");
 
         cluster.create(BACKUP, "denied", "{source: default, retention: 1, locationRef: {name: archive}}");
         cluster.create("BackupRun", "denied", "{backupRef: {name: denied}}");
         cluster.await("BackupRun", "denied", "failed: BackupLocation archive is read-only");
-        assertThat(new DirectoryPlace(archive).list("")).isEqualTo(new DirectoryPlace(fixture.resolve("repository")).list(""));
+        assertThat(new DirectoryPlace(archive).list(""))
+                .isEqualTo(new DirectoryPlace(fixture.resolve("repository")).list(""));
     }
 
     private List<String> runsOf(Cluster cluster) throws IOException {
         String uid = cluster.uid();
         try (Repository repository = Repository.openExisting(
-                new DirectoryPlace(temp.resolve("backups/own")), Key.of(Files.readAllBytes(temp.resolve("backup.key"))), InstantSource.system())) {
+                new DirectoryPlace(temp.resolve("backups/own")),
+                Key.of(Files.readAllBytes(temp.resolve("backup.key"))),
+                InstantSource.system())) {
             return repository.runs().stream()
                     .filter(run -> run.cluster().orElseThrow().equals(uid))
                     .map(run -> run.id().name())
@@ -117,25 +136,42 @@ class RehearsalTest {
 
         Cluster(String name) throws IOException {
             launch = Launch.of(new Launch.Plan(
-                    temp.resolve(name), false, 0, null, CompactionSchedule.DEFAULT_KEEP, List.of(),
+                    temp.resolve(name),
+                    false,
+                    0,
+                    null,
+                    CompactionSchedule.DEFAULT_KEEP,
+                    List.of(),
                     new Home(temp.resolve("backups"), temp.resolve("backup.key")),
-                    false, Reach.THIS_MACHINE, UnaryOperator.identity(), null));
+                    false,
+                    Reach.THIS_MACHINE,
+                    UnaryOperator.identity(),
+                    null));
             client = new KubernetesClientBuilder()
                     .withConfig(Config.fromKubeconfig(Files.readString(launch.kubeconfig())))
                     .build();
-            Awaitility.await().atMost(30, TimeUnit.SECONDS).ignoreExceptions().until(() ->
-                    client.getApiResources("davit.io/v1").getResources().stream()
+            Awaitility.await()
+                    .atMost(30, TimeUnit.SECONDS)
+                    .ignoreExceptions()
+                    .until(() -> client.getApiResources("davit.io/v1").getResources().stream()
                             .map(resource -> resource.getKind())
                             .toList()
-                            .containsAll(List.of(BACKUP, SCHEDULE, "BackupRun", "BackupLocation", "Restore", "EtcdSnapshot")));
+                            .containsAll(List.of(
+                                    BACKUP, SCHEDULE, "BackupRun", "BackupLocation", "Restore", "EtcdSnapshot")));
         }
 
         String uid() {
-            return client.namespaces().withName("kube-system").get().getMetadata().getUid();
+            return client.namespaces()
+                    .withName("kube-system")
+                    .get()
+                    .getMetadata()
+                    .getUid();
         }
 
         Resource<GenericKubernetesResource> resource(String kind, String name) {
-            return client.genericKubernetesResources("davit.io/v1", kind).inNamespace("default").withName(name);
+            return client.genericKubernetesResources("davit.io/v1", kind)
+                    .inNamespace("default")
+                    .withName(name);
         }
 
         boolean isSuspended(String kind) {
@@ -161,8 +197,14 @@ class RehearsalTest {
         }
 
         void await(String kind, String name, Predicate<String> status) {
-            Awaitility.await().atMost(60, TimeUnit.SECONDS).until(
-                    () -> String.valueOf(resource(kind, name).get().getAdditionalProperties().get("status")), status);
+            Awaitility.await()
+                    .atMost(60, TimeUnit.SECONDS)
+                    .until(
+                            () -> String.valueOf(resource(kind, name)
+                                    .get()
+                                    .getAdditionalProperties()
+                                    .get("status")),
+                            status);
         }
 
         @Override

@@ -58,19 +58,30 @@ class ReleasedRepositoryTest {
         assertThat(said.toString()).contains("shop/nightly/nightly-1 is good: 6 objects");
 
         Path files = temp.resolve("files");
-        assertThat(local("backup", "restore", "shop/nightly", "--to", files.toString())).as("%s", said).isZero();
-        assertThat(files.resolve("namespaces/shop/configmaps/settings.yaml")).content().contains("currency: \"EUR\"");
-        assertThat(files.resolve("namespaces/shop/secrets/login.yaml")).content().contains("user: \"amFuZQ==\"");
-        assertThat(files.resolve("volumes/shop/uploads/data")).hasDigest("SHA-256", "ea215997754f0444f48dd37afdcf7f8388ccbce2f5d18edd3455ba57f1a5b01d");
+        assertThat(local("backup", "restore", "shop/nightly", "--to", files.toString()))
+                .as("%s", said)
+                .isZero();
+        assertThat(files.resolve("namespaces/shop/configmaps/settings.yaml"))
+                .content()
+                .contains("currency: \"EUR\"");
+        assertThat(files.resolve("namespaces/shop/secrets/login.yaml"))
+                .content()
+                .contains("user: \"amFuZQ==\"");
+        assertThat(files.resolve("volumes/shop/uploads/data"))
+                .hasDigest("SHA-256", "ea215997754f0444f48dd37afdcf7f8388ccbce2f5d18edd3455ba57f1a5b01d");
     }
 
     @Test
     void restoresAnEtcdSnapshotWithItsChanges() throws IOException {
         Path data = temp.resolve("etcd");
-        assertThat(local("etcd", "restore", "--data-dir", data.toString())).as("%s", said).isZero();
+        assertThat(local("etcd", "restore", "--data-dir", data.toString()))
+                .as("%s", said)
+                .isZero();
         assertThat(said.toString()).contains("Restored revision 5");
         try (EtcdDatabase restored = EtcdDatabase.open(data.resolve("member/snap/db"))) {
-            assertThat(restored.get("kept").orElseThrow().value()).asString(UTF_8).isEqualTo("2");
+            assertThat(restored.get("kept").orElseThrow().value())
+                    .asString(UTF_8)
+                    .isEqualTo("2");
             assertThat(restored.get("gone")).isEmpty();
         }
     }
@@ -89,9 +100,15 @@ class ReleasedRepositoryTest {
         System.setProperty("aws.configFile", config.toString());
         try {
             for (String command : List.of("backup", "etcd")) {
-                String flags = " list --location s3://bucket//west --region eu-north-1 --profile davit-test --endpoint https://127.0.0.1:"
-                        + server.getAddress().getPort();
-                assertThat(run(List.of((command + flags).split(" ")), "--ca-bundle", ca.toString(), "--key-file", temp.resolve("backup.key").toString()))
+                String flags =
+                        " list --location s3://bucket//west --region eu-north-1 --profile davit-test --endpoint https://127.0.0.1:"
+                                + server.getAddress().getPort();
+                assertThat(run(
+                                List.of((command + flags).split(" ")),
+                                "--ca-bundle",
+                                ca.toString(),
+                                "--key-file",
+                                temp.resolve("backup.key").toString()))
                         .as("%s", said)
                         .isZero();
                 assertThat(said.toString()).contains(command.equals("etcd") ? "hourly-1" : "nightly-1");
@@ -100,12 +117,15 @@ class ReleasedRepositoryTest {
             System.clearProperty("aws.configFile");
             server.stop(0);
         }
-        assertThat(requests).isNotEmpty().allSatisfy(request -> assertThat(request).contains("/eu-north-1/s3/", "test-token"));
+        assertThat(requests)
+                .isNotEmpty()
+                .allSatisfy(request -> assertThat(request).contains("/eu-north-1/s3/", "test-token"));
     }
 
     @Test
     void rejectsTwoKindsOfKey() {
-        assertThat(local("backup", "list", "--kms-endpoint", "unix://" + temp.resolve("kms.sock"))).isOne();
+        assertThat(local("backup", "list", "--kms-endpoint", "unix://" + temp.resolve("kms.sock")))
+                .isOne();
         assertThat(said.toString()).contains("omit --key-file");
     }
 
@@ -132,8 +152,10 @@ class ReleasedRepositoryTest {
         byte[] body = query == null
                 ? place.read(exchange.getRequestURI().getPath().replace("/bucket/west/", ""))
                 : place.list("").stream()
-                        .filter(file -> ("west/" + file.name()).startsWith(query.replaceFirst(".*prefix=([^&]*).*", "$1")))
-                        .map(file -> "<Contents><Key>west/%s</Key><Size>%d</Size></Contents>".formatted(file.name(), file.size()))
+                        .filter(file ->
+                                ("west/" + file.name()).startsWith(query.replaceFirst(".*prefix=([^&]*).*", "$1")))
+                        .map(file -> "<Contents><Key>west/%s</Key><Size>%d</Size></Contents>"
+                                .formatted(file.name(), file.size()))
                         .collect(Collectors.joining("", "<ListBucketResult>", "</ListBucketResult>"))
                         .getBytes(UTF_8);
         try (exchange) {
@@ -143,7 +165,12 @@ class ReleasedRepositoryTest {
     }
 
     private int local(String... words) {
-        return run(List.of(words), "--location", temp.resolve("repository").toString(), "--key-file", temp.resolve("backup.key").toString());
+        return run(
+                List.of(words),
+                "--location",
+                temp.resolve("repository").toString(),
+                "--key-file",
+                temp.resolve("backup.key").toString());
     }
 
     private int run(List<String> words, String... more) {

@@ -2,9 +2,9 @@ package io.davit.etcd;
 
 import static io.davit.operator.Resources.name;
 
-import io.davit.copies.retention.Ownership;
 import io.davit.copies.BackupException;
 import io.davit.copies.Trouble;
+import io.davit.copies.retention.Ownership;
 import io.davit.copies.schedule.Due;
 import io.davit.copies.schedule.TimeSuffix;
 import io.davit.crds.backup.Backup.ConcurrencyPolicy;

@@ -1,7 +1,7 @@
 package io.davit.etcd;
 
-import io.davit.copies.retention.Ownership;
 import io.davit.copies.location.Locations;
+import io.davit.copies.retention.Ownership;
 import io.davit.copies.retention.Retention;
 import io.davit.crds.etcd.EtcdSnapshot;
 import io.davit.crds.etcd.EtcdSnapshotSchedule;

@@ -85,8 +85,9 @@ final class Following {
         String series = Series.ofSchedule(namespace, schedule.getMetadata().getName());
         try (Repository repository =
                 locations.open(namespace, schedule.getSpec().locationRef())) {
-            Optional<Run> newest =
-                    repository.localRuns(series).stream().filter(Run::isVerified).findFirst();
+            Optional<Run> newest = repository.localRuns(series).stream()
+                    .filter(Run::isVerified)
+                    .findFirst();
             if (newest.isEmpty()) {
                 return needsSnapshot(null, "there is no verified snapshot to go on from");
             }

@@ -1,6 +1,5 @@
 package io.davit.repository;
 
-import java.util.Optional;
 import io.davit.repository.Manifest.Pack;
 import io.davit.repository.Place.Stored;
 import io.davit.repository.RepositoryException.Reason;
@@ -9,6 +8,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 

@@ -1,8 +1,8 @@
 package io.davit.repository;
 
-import io.davit.repository.RepositoryException.Reason;
 import io.davit.model.json.Json;
 import io.davit.repository.Place.Stored;
+import io.davit.repository.RepositoryException.Reason;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -164,7 +164,8 @@ final class Catalog {
         for (String file : verified) {
             try {
                 ObjectNode json = documents.read(file);
-                return Optional.of(Instant.parse(json.path(json.has(STARTED) ? STARTED : "time").asString()));
+                return Optional.of(Instant.parse(
+                        json.path(json.has(STARTED) ? STARTED : "time").asString()));
             } catch (RepositoryException e) {
                 if (e.reason() != Reason.Damaged && e.reason() != Reason.Missing) {
                     throw e;

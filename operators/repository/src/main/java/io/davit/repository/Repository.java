@@ -1,12 +1,12 @@
 package io.davit.repository;
 
-import java.time.Instant;
-import java.util.function.Supplier;
 import io.davit.repository.RepositoryException.Reason;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Backups in one place. Any number of processes may write, read and delete runs there at once.
@@ -103,7 +103,9 @@ public final class Repository implements AutoCloseable {
     public List<Run> localRuns(String series) {
         Optional<String> own = cluster.get();
         return runs(series).stream()
-                .filter(run -> own.isEmpty() || run.cluster().isEmpty() || run.cluster().equals(own))
+                .filter(run -> own.isEmpty()
+                        || run.cluster().isEmpty()
+                        || run.cluster().equals(own))
                 .toList();
     }
 
@@ -121,11 +123,13 @@ public final class Repository implements AutoCloseable {
                 .or(() -> verified.stream().findFirst());
         catalog.damageAfter(names.ofSeries(series), newest.map(Run::started).orElse(Instant.MIN))
                 .ifPresent(damage -> {
-                    String alternative = newest.map(run -> ". To restore the older " + run.id().name() + ", name it")
+                    String alternative = newest.map(
+                                    run -> ". To restore the older " + run.id().name() + ", name it")
                             .orElse("");
                     throw new RepositoryException(
                             Reason.Damaged,
-                            "the newest run of %s may be damaged: %s%s".formatted(series, damage.getMessage(), alternative),
+                            "the newest run of %s may be damaged: %s%s"
+                                    .formatted(series, damage.getMessage(), alternative),
                             damage);
                 });
         return newest;

@@ -20,8 +20,8 @@ public record S3Bucket(
         String region,
         Optional<Credentials> credentials,
         Optional<String> caBundle,
- Optional<String> profile,
- Optional<Boolean> pathStyle) {
+        Optional<String> profile,
+        Optional<Boolean> pathStyle) {
 
     public static final String DEFAULT_REGION = "us-east-1";
 
@@ -34,7 +34,15 @@ public record S3Bucket(
     }
 
     public static S3Bucket named(String name) {
-        return new S3Bucket(name, "", Optional.empty(), DEFAULT_REGION, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+        return new S3Bucket(
+                name,
+                "",
+                Optional.empty(),
+                DEFAULT_REGION,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
     }
 
     public S3Bucket withPrefix(String names) {

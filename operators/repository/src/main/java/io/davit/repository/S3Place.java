@@ -1,9 +1,5 @@
 package io.davit.repository;
 
-import software.amazon.awssdk.auth.credentials.ProfileCredentialsProvider;
-import software.amazon.awssdk.auth.credentials.AwsCredentialsProviderChain;
-import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
-import org.jspecify.annotations.Nullable;
 import io.davit.pki.Authorities;
 import io.davit.pki.Pem;
 import io.davit.repository.RepositoryException.Reason;
@@ -18,9 +14,13 @@ import java.util.Base64;
 import java.util.List;
 import java.util.function.Supplier;
 import javax.net.ssl.TrustManager;
+import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
+import software.amazon.awssdk.auth.credentials.AwsCredentialsProviderChain;
+import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
 import software.amazon.awssdk.auth.credentials.DefaultCredentialsProvider;
+import software.amazon.awssdk.auth.credentials.ProfileCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
@@ -173,7 +173,10 @@ public final class S3Place implements Place {
 
     private boolean hasRepository(String prefix) {
         try {
-            return client.listObjectsV2(list -> list.bucket(bucket.name()).prefix(prefix + KeyFiles.FOLDER)).contents().stream()
+            return client
+                    .listObjectsV2(list -> list.bucket(bucket.name()).prefix(prefix + KeyFiles.FOLDER))
+                    .contents()
+                    .stream()
                     .anyMatch(file -> file.key().startsWith(prefix));
         } catch (S3Exception e) {
             // Some servers reject such names, and a policy may allow only the other prefix.
@@ -286,9 +289,11 @@ public final class S3Place implements Place {
                 .serviceConfiguration(own -> own.chunkedEncodingEnabled(false))
                 .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
                 .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
-                .overrideConfiguration(all -> all.defaultProfileName(bucket.profile().orElse(null)).retryStrategy(AwsRetryStrategy.standardRetryStrategy().toBuilder()
-                        .maxAttempts(attempts)
-                        .build()))
+                .overrideConfiguration(
+                        all -> all.defaultProfileName(bucket.profile().orElse(null))
+                                .retryStrategy(AwsRetryStrategy.standardRetryStrategy().toBuilder()
+                                        .maxAttempts(attempts)
+                                        .build()))
                 .httpClientBuilder(http(bucket));
         bucket.endpoint().ifPresent(builder::endpointOverride);
         builder.forcePathStyle(bucket.pathStyle().orElse(bucket.endpoint().isPresent()));
@@ -299,10 +304,14 @@ public final class S3Place implements Place {
         return bucket.credentials()
                 .<AwsCredentialsProvider>map(each -> StaticCredentialsProvider.create(
                         each.sessionToken().isPresent()
-                                ? AwsSessionCredentials.create(each.accessKeyId(), each.secretAccessKey(), each.sessionToken().get())
+                                ? AwsSessionCredentials.create(
+                                        each.accessKeyId(),
+                                        each.secretAccessKey(),
+                                        each.sessionToken().get())
                                 : AwsBasicCredentials.create(each.accessKeyId(), each.secretAccessKey())))
                 // The chain reports every failure of the profile as an SdkException.
-                .or(() -> bucket.profile().map(name -> AwsCredentialsProviderChain.of(ProfileCredentialsProvider.create(name))))
+                .or(() -> bucket.profile()
+                        .map(name -> AwsCredentialsProviderChain.of(ProfileCredentialsProvider.create(name))))
                 .orElseGet(() -> DefaultCredentialsProvider.builder().build());
     }
 

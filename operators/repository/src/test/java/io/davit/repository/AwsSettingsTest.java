@@ -27,11 +27,16 @@ class AwsSettingsTest {
 
     @Test
     void theEnvironmentOverridesTheProfile() {
-        assertThat(settings("ops", Map.of("AWS_REGION", "eu-west-1", "AWS_DEFAULT_REGION", "eu-west-2")).region()).isEqualTo("eu-west-1");
-        assertThat(settings("ops", Map.of("AWS_REGION", "", "AWS_DEFAULT_REGION", "eu-west-2")).region()).isEqualTo("eu-west-2");
+        assertThat(settings("ops", Map.of("AWS_REGION", "eu-west-1", "AWS_DEFAULT_REGION", "eu-west-2"))
+                        .region())
+                .isEqualTo("eu-west-1");
+        assertThat(settings("ops", Map.of("AWS_REGION", "", "AWS_DEFAULT_REGION", "eu-west-2"))
+                        .region())
+                .isEqualTo("eu-west-2");
         assertThat(settings("ops", Map.of()).region()).isEqualTo("eu-north-1");
         assertThat(settings("bare", Map.of()).region()).isEqualTo("us-east-1");
-        assertThat(settings("ops", Map.of("AWS_CA_BUNDLE", "ca.pem")).caBundle()).contains(Path.of("ca.pem"));
+        assertThat(settings("ops", Map.of("AWS_CA_BUNDLE", "ca.pem")).caBundle())
+                .contains(Path.of("ca.pem"));
         assertThat(settings("ops", Map.of()).caBundle()).contains(Path.of("/etc/ops.pem"));
     }
 

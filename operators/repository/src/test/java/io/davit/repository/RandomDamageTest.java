@@ -56,9 +56,12 @@ class RandomDamageTest {
                 String what = damage + " " + file.getKey();
                 try {
                     Repository repository = open();
-                    RunId chosen = repository.newestVerified(SERIES).orElseThrow().id();
+                    RunId chosen =
+                            repository.newestVerified(SERIES).orElseThrow().id();
                     assertThat(chosen).as(what).isEqualTo(newest);
-                    assertThat(read(repository, chosen)).as(what).containsExactlyInAnyOrderEntriesOf(written.get(chosen));
+                    assertThat(read(repository, chosen))
+                            .as(what)
+                            .containsExactlyInAnyOrderEntriesOf(written.get(chosen));
                 } catch (RepositoryException e) {
                     assertThat(e).as(what).hasMessageContaining(file.getKey());
                     failures++;

@@ -2,15 +2,15 @@ package io.davit.repository;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.List;
-import java.time.InstantSource;
-import org.junit.jupiter.api.Test;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("e2e")
@@ -36,9 +36,11 @@ class S3PlaceTest extends PlaceContract {
     @Test
     void aPrefixMayStartWithASlash() {
         Key key = Key.of(Key.random());
-        Repository.open(new S3Place(server.bucket().withPrefix("/west")), key, InstantSource.system()).close();
+        Repository.open(new S3Place(server.bucket().withPrefix("/west")), key, InstantSource.system())
+                .close();
         for (String prefix : List.of("/west", "west", "west/")) {
-            try (Repository repository = Repository.openExisting(new S3Place(server.bucket().withPrefix(prefix)), key, InstantSource.system())) {
+            try (Repository repository = Repository.openExisting(
+                    new S3Place(server.bucket().withPrefix(prefix)), key, InstantSource.system())) {
                 assertThat(repository.problems()).isEmpty();
             }
         }

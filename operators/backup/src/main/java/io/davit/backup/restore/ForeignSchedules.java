@@ -1,9 +1,9 @@
 package io.davit.backup.restore;
 
-import io.davit.copies.location.ClusterIdentity;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.backup.content.ObjectJson;
 import io.davit.backup.content.ObjectPath;
+import io.davit.copies.location.ClusterIdentity;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.Kind;
 import io.davit.repository.Entry;

@@ -27,8 +27,8 @@ public final class ClusterIdentity {
         String known = uid;
         if (known == null) {
             known = api.get(NAMESPACES, null, "kube-system")
-                    .orElseThrow(() ->
-                            new Waiting("Missing", "the namespace kube-system, which identifies the cluster, does not exist"))
+                    .orElseThrow(() -> new Waiting(
+                            "Missing", "the namespace kube-system, which identifies the cluster, does not exist"))
                     .getMetadata()
                     .getUid();
             uid = known;

@@ -1,7 +1,5 @@
 package io.davit.copies.location;
 
-import java.util.Optional;
-import io.davit.repository.ReadOnlyPlace;
 import io.davit.copies.BackupException;
 import io.davit.crds.backup.Backup;
 import io.davit.crds.backup.BackupLocation;
@@ -13,6 +11,7 @@ import io.davit.operator.runtime.api.Kind;
 import io.davit.operator.runtime.event.EventRecorder;
 import io.davit.repository.Key;
 import io.davit.repository.Place;
+import io.davit.repository.ReadOnlyPlace;
 import io.davit.repository.Repository;
 import io.davit.repository.RepositoryException;
 import io.davit.repository.S3Bucket;
@@ -24,6 +23,7 @@ import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -131,7 +131,8 @@ public final class Locations {
         }
         String message = "BackupLocation %s is read-only: use another location, or remove spec.readOnly"
                 .formatted(Resources.name(location));
-        return Repository.openExisting(new ReadOnlyPlace(place, message), key, clock).usedBy(identity::uid);
+        return Repository.openExisting(new ReadOnlyPlace(place, message), key, clock)
+                .usedBy(identity::uid);
     }
 
     private Place place(BackupLocation location) {

@@ -15,8 +15,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 class OwnershipTest {
 
-    private static final List<Run> RUNS =
-            List.of(run("of-a", "a"), run("of-b", "b"), run("of-c", "c"), run("old-with-object", null), run("old", null));
+    private static final List<Run> RUNS = List.of(
+            run("of-a", "a"), run("of-b", "b"), run("of-c", "c"), run("old-with-object", null), run("old", null));
 
     private static Run run(String name, @Nullable String cluster) {
         ObjectNode facts = JsonNodeFactory.instance.objectNode();
@@ -37,12 +37,14 @@ class OwnershipTest {
     @Test
     void aRunThatRecordsNoClusterNeedsItsObjectAsProof() {
         assertThat(own(null)).containsExactly("of-a", "old-with-object");
-        assertThat(inA(null).notice().condition().orElseThrow().getMessage()).contains("(3)", "{by: a, from: [b, c, unknown]}");
+        assertThat(inA(null).notice().condition().orElseThrow().getMessage())
+                .contains("(3)", "{by: a, from: [b, c, unknown]}");
     }
 
     @Test
     void aTakeoverCoversOnlyTheNamedClusters() {
-        assertThat(own(new Takeover("a", List.of("b", "unknown")))).containsExactly("of-a", "of-b", "old-with-object", "old");
+        assertThat(own(new Takeover("a", List.of("b", "unknown"))))
+                .containsExactly("of-a", "of-b", "old-with-object", "old");
     }
 
     @Test

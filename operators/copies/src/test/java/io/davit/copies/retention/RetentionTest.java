@@ -89,7 +89,11 @@ class RetentionTest {
 
     @Test
     void partlyRestorableRunsNeverExpireTheLastCompleteOne() {
-        List<Run> runs = List.of(run("2026-12-16T03:00"), run("2026-12-17T03:00"), partly("2026-12-18T03:00"), partly("2026-12-19T03:00"));
+        List<Run> runs = List.of(
+                run("2026-12-16T03:00"),
+                run("2026-12-17T03:00"),
+                partly("2026-12-18T03:00"),
+                partly("2026-12-19T03:00"));
         assertThat(left(new Retention(1, null, ZoneOffset.UTC), runs, NOW)).isEqualTo("12-17T03 12-19T03");
     }
 
