@@ -1,0 +1,31 @@
+package io.davit.backup.restore;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.util.RawValue;
+import io.davit.backup.content.ObjectJson;
+
+/**
+ * kube-apiserver stores a ControllerRevision's {@code data} as it was sent, and compares it byte by byte. Unless it is escaped as Go does it, every
+ * patch of the object is rejected, and its controller does not recognize the pod template.
+ */
+final class ControllerRevisions {
+
+    private static final String ESCAPED = "<>&\u2028\u2029";
+
+    private ControllerRevisions() {}
+
+    /** The request body for an object of any kind. */
+    static ObjectNode encoded(ObjectNode object) {
+        if (!object.path("kind").asText().equals("ControllerRevision")
+                || !object.path("apiVersion").asText().startsWith("apps/")
+                || !object.has("data")) {
+            return object;
+        }
+        // These characters occur only within strings.
+        String data = object.get("data").toString();
+        for (char each : ESCAPED.toCharArray()) {
+            data = data.replace(String.valueOf(each), "\\u%04x".formatted((int) each));
+        }
+        return ObjectJson.object().<ObjectNode>setAll(object).putRawValue("data", new RawValue(data));
+    }
+}
