@@ -222,6 +222,7 @@ final class DataRestoration {
             restoreSnapshot(path, claim, awaits);
         }
         incomplete.remove(path);
+        warnings.forEach(warning -> tally.warn(path + ": " + warning));
         tally.add(path.toString(), Done.Restored, String.join("; ", warnings));
     }
 
