@@ -144,7 +144,12 @@ final class ClusterObjects {
     ObjectNode create(ObjectPath object, ObjectNode body) {
         ObjectPath place = served(object);
         body.put("apiVersion", place.apiVersion());
-        return api.send("POST", place.listUrl() + "?" + MANAGER + dryRun, JSON, ControllerRevisions.encoded(body), ObjectNode.class);
+        return api.send(
+                "POST",
+                place.listUrl() + "?" + MANAGER + dryRun,
+                JSON,
+                ControllerRevisions.encoded(body),
+                ObjectNode.class);
     }
 
     /** Throws what the cluster has against the object, but for another one of its name. */
@@ -163,7 +168,8 @@ final class ClusterObjects {
     ObjectNode replace(ObjectPath object, ObjectNode body) {
         ObjectPath place = served(object);
         body.put("apiVersion", place.apiVersion());
-        return api.send("PUT", place.url() + "?" + MANAGER + dryRun, JSON, ControllerRevisions.encoded(body), ObjectNode.class);
+        return api.send(
+                "PUT", place.url() + "?" + MANAGER + dryRun, JSON, ControllerRevisions.encoded(body), ObjectNode.class);
     }
 
     /** @param subresource such as {@code /status}; empty for the object itself */
