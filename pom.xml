@@ -28,50 +28,51 @@
 
   <modules>
     <module>framework/bom</module>
-    <module>framework/model</module>
-    <module>framework/schema</module>
-    <module>framework/quota</module>
-    <module>framework/rbac</module>
-    <module>framework/storage</module>
-    <module>framework/storage-embedded</module>
-    <module>framework/storage-encryption</module>
-    <module>framework/snapshot</module>
-    <module>framework/pki</module>
-    <module>framework/storage-etcd</module>
-    <module>framework/patch</module>
-    <module>framework/cel</module>
-    <module>framework/policy</module>
-    <module>framework/kinds-generator</module>
-    <module>framework/kinds</module>
-    <module>framework/builtin</module>
-    <module>framework/registry</module>
-    <module>framework/apiserver</module>
-    <module>framework/spring-boot-starter</module>
-    <module>framework/annotations</module>
-    <module>framework/generator</module>
-    <module>framework/maven-plugin</module>
-    <module>framework/operator</module>
-    <module>framework/webhook</module>
+    <module>framework/apimachinery/model</module>
+    <module>framework/apimachinery/schema</module>
+    <module>framework/apimachinery/quota</module>
+    <module>framework/apimachinery/rbac</module>
+    <module>framework/apimachinery/pki</module>
+    <module>framework/apimachinery/patch</module>
+    <module>framework/apimachinery/cel</module>
+    <module>framework/apimachinery/policy</module>
+    <module>framework/storage/api</module>
+    <module>framework/storage/embedded</module>
+    <module>framework/storage/encryption</module>
+    <module>framework/storage/etcd-file</module>
+    <module>framework/storage/etcd</module>
+    <module>framework/server/kinds-generator</module>
+    <module>framework/server/kinds</module>
+    <module>framework/server/builtin</module>
+    <module>framework/server/registry</module>
+    <module>framework/server/apiserver</module>
+    <module>framework/server/spring-boot-starter</module>
+    <module>framework/server/bench</module>
+    <module>framework/sdk/annotations</module>
+    <module>framework/sdk/generator</module>
+    <module>framework/sdk/maven-plugin</module>
+    <module>framework/sdk/operator</module>
+    <module>framework/sdk/webhook</module>
     <module>crds</module>
-    <module>framework/test</module>
-    <module>framework/bench</module>
-    <module>operators/repository</module>
-    <module>operators/copies</module>
+    <module>framework/testing/junit</module>
+    <module>framework/testing/conformance</module>
+    <module>operators/control-plane/scheduler</module>
+    <module>operators/control-plane/metrics-server</module>
+    <module>operators/control-plane/console</module>
+    <module>operators/control-plane/controllers</module>
+    <module>operators/node/kubelet</module>
+    <module>operators/node/network</module>
+    <module>operators/node/dns</module>
+    <module>operators/node/load-balancer</module>
+    <module>operators/node/cri</module>
+    <module>operators/hpa</module>
+    <module>operators/devtools/operator-test</module>
+    <module>operators/devtools/bench</module>
+    <module>operators/devtools/development</module>
+    <module>operators/backup-support/repository</module>
+    <module>operators/backup-support/locations</module>
     <module>operators/backup</module>
     <module>operators/etcd-snapshot</module>
-    <module>operators/scheduler</module>
-    <module>operators/node</module>
-    <module>operators/metrics</module>
-    <module>operators/hpa</module>
-    <module>operators/network</module>
-    <module>operators/dns</module>
-    <module>operators/balancer</module>
-    <module>operators/console</module>
-    <module>operators/containers</module>
-    <module>operators/controllers</module>
-    <module>operators/operator-test</module>
-    <module>operators/bench</module>
-    <module>operators/development</module>
     <module>admission-webhooks</module>
     <module>operators/davit</module>
     <module>src-docs</module>

@@ -159,7 +159,7 @@
     </dependency>
     <dependency>
       <groupId>io.davit</groupId>
-      <artifactId>davit-test</artifactId>
+      <artifactId>davit-conformance</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
       <scope>test</scope>

@@ -39,7 +39,7 @@ import tools.jackson.databind.node.ObjectNode;
 class EtcdCommandTest {
 
     private static final Path RECORDED =
-            Path.of("../../framework/snapshot/src/test/resources/io/davit/snapshot/etcd-3.6.db.gz");
+            Path.of("../../framework/storage/etcd-file/src/test/resources/io/davit/snapshot/etcd-3.6.db.gz");
 
     private final StringWriter said = new StringWriter();
     private long revision;

@@ -86,7 +86,7 @@ class RehearsalTest {
     }
 
     private void restoresFromAReadOnlyLocation(Cluster cluster) throws IOException {
-        Path fixture = Path.of("../repository/src/test/resources/releases/1271ef77");
+        Path fixture = Path.of("../backup-support/repository/src/test/resources/releases/1271ef77");
         Path archive = temp.resolve("backups/namespaces/default/archive");
         FileSystemUtils.copyRecursively(fixture.resolve("repository"), archive);
         cluster.client

@@ -39,7 +39,7 @@ import picocli.CommandLine;
 /** The commands read a repository that release 1271ef77 wrote, from a directory and from S3. */
 class ReleasedRepositoryTest {
 
-    private static final Path FIXTURE = Path.of("../repository/src/test/resources/releases/1271ef77");
+    private static final Path FIXTURE = Path.of("../backup-support/repository/src/test/resources/releases/1271ef77");
 
     private final List<String> requests = new CopyOnWriteArrayList<>();
     private StringWriter said = new StringWriter();

@@ -251,7 +251,7 @@ class ContainersTest {
     @Test
     void theSampleManifestsRun() {
         Path samples =
-                Path.of("../../framework/test/src/test/resources/manifests").toAbsolutePath();
+                Path.of("../../framework/testing/conformance/src/test/resources/manifests").toAbsolutePath();
         machine.kubectl("create namespace samples");
         eventually(() -> machine.kubectl("-n samples get serviceaccount/default"));
         Stream.of(

@@ -2,7 +2,7 @@
 # Records two snapshots of an etcd that holds what a kube-apiserver keeps there: before.db.gz and after.db.gz.
 set -eu
 here=$(cd "$(dirname "$0")" && pwd)
-objects=$here/../../../../../../../../../framework/kinds/src/test/resources/io/davit/kinds/protobuf
+objects=$here/../../../../../../../../../framework/server/kinds/src/test/resources/io/davit/kinds/protobuf
 data=$(mktemp -d)
 url=http://127.0.0.1:23790
 export ETCDCTL_API=3 ETCDCTL_ENDPOINTS=$url

@@ -1,0 +1,53 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>io.davit</groupId>
+    <artifactId>davit</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../../pom.xml</relativePath>
+  </parent>
+
+  <artifactId>davit-maven-plugin</artifactId>
+  <packaging>maven-plugin</packaging>
+  <name>Davit Maven plugin</name>
+  <description>Custom resource definitions, rights and a Helm chart from an operator's classes, with each build.</description>
+
+  <properties>
+    <maven.version>3.9.12</maven.version>
+    <maven-plugin-tools.version>3.15.2</maven-plugin-tools.version>
+  </properties>
+
+  <dependencies>
+    <!-- not on the plugin's own class path but on the project's, when it runs -->
+    <dependency>
+      <groupId>io.davit</groupId>
+      <artifactId>davit-generator</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.maven</groupId>
+      <artifactId>maven-core</artifactId>
+      <version>${maven.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.maven.plugin-tools</groupId>
+      <artifactId>maven-plugin-annotations</artifactId>
+      <version>${maven-plugin-tools.version}</version>
+      <scope>provided</scope>
+    </dependency>
+  </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-plugin-plugin</artifactId>
+        <version>${maven-plugin-tools.version}</version>
+        <configuration>
+          <goalPrefix>davit</goalPrefix>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
+</project>
