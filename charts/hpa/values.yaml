@@ -1,27 +1,27 @@
 # Shared with a parent chart and its other subcharts.
 global:
-  # Comes before image.repository, such as registry.example.com/team.
+  # Registry prefix for image.repository, such as registry.example.com/team.
   imageRegistry: ""
   # Added to imagePullSecrets. Names, or objects with a name.
   imagePullSecrets: []
-  # Used where priorityClassName is empty.
+  # Used if priorityClassName is empty.
   priorityClassName: ""
   # Merged with commonLabels.
   commonLabels: {}
 
 image:
   repository: davit-hpa
-  # By default the chart's appVersion.
+  # Defaults to the chart's appVersion.
   tag: ""
-  # Such as sha256:…; it takes precedence over the tag.
+  # Image digest (sha256:…). Takes precedence over the tag.
   digest: ""
   pullPolicy: IfNotPresent
 imagePullSecrets: []
 
 replicas: 1
-# Of several replicas one acts, the others wait to take over. Without it there can be only one.
+# Elect one active replica; the others stand by. Required for more than one replica.
 leaderElection: true
-# Of the Deployment. The default is RollingUpdate, or Recreate without leaderElection.
+# The Deployment's update strategy. Defaults to RollingUpdate, or Recreate without leaderElection.
 strategy: {}
 podDisruptionBudget:
   enabled: false
@@ -29,17 +29,17 @@ podDisruptionBudget:
   # minAvailable: 1
   # maxUnavailable: 1
 
-# Namespaces to watch. Empty for all; the operator then needs rights in the whole cluster.
+# Namespaces to watch. Empty means all namespaces, which requires cluster-wide permissions.
 watchNamespaces: []
 
-# Settings of the application, as in its application.yaml.
+# Spring Boot configuration properties, as in application.yaml.
 configuration: {}
-# Further variables, such as those with a valueFrom.
+# Additional environment variables. Entries may use valueFrom.
 env: []
 javaOptions: -XX:MaxRAMPercentage=50
 
 crds:
-  # Where several releases share a cluster, one of them installs the definitions.
+  # Install the CRDs. If several releases share a cluster, enable this in only one of them.
   install: true
 
 rbac:
@@ -49,11 +49,11 @@ rbac:
 
 serviceAccount:
   create: true
-  # By default the release's name.
+  # Defaults to a name derived from the release name.
   name: ""
   annotations: {}
 
-# Probes of Spring Boot's actuator, which need a web server in the application.
+# Enable the Spring Boot Actuator health probes. Requires a web server in the application.
 probes: true
 managementPort: 8081
 
@@ -61,18 +61,18 @@ managementPort: 8081
 metrics:
   enabled: true
 
-# For the Prometheus operator, in place of the annotations.
+# Create a ServiceMonitor for the Prometheus Operator instead of the annotations.
 serviceMonitor:
   enabled: false
   interval: 30s
   labels: {}
 
-# For the Prometheus operator, too: the alerts in the chart's files/alerts.
+# Create a PrometheusRule with the alerts in the chart's files/alerts. Requires the Prometheus Operator.
 alerts:
   enabled: false
   labels: {}
 
-# For Grafana's sidecar: a ConfigMap with each dashboard in the chart's files/dashboards.
+# Create a ConfigMap for each dashboard in the chart's files/dashboards, for Grafana's sidecar to load.
 dashboards:
   enabled: false
   labels:
@@ -87,7 +87,7 @@ resources:
 
 podSecurityContext:
   runAsNonRoot: true
-  # null where the cluster chooses one, as OpenShift does.
+  # Set to null if the cluster assigns the UID, as OpenShift does.
   runAsUser: 1000
   seccompProfile:
     type: RuntimeDefault
@@ -110,5 +110,5 @@ priorityClassName: ""
 
 # Labels for every object and pod of the release. They never change a selector.
 commonLabels: {}
-# Further manifests, as objects or strings. They are not evaluated as templates.
+# Additional manifests, as objects or strings. They are not evaluated as templates.
 extraObjects: []

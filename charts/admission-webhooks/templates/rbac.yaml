@@ -69,7 +69,7 @@ metadata:
   namespace: {{ toYaml .Release.Namespace }}
   labels: {{- $labels | nindent 4 }}
 rules:
-# The replica that holds the Lease acts.
+# Leader election.
 - apiGroups: [coordination.k8s.io]
   resources: [leases]
   resourceNames: [{{ $name }}]

@@ -1,6 +1,6 @@
 {{- /*
-Helm installs what is in a folder crds/ once and never changes it again. From here, definitions are changed with each upgrade; their annotation
-helm.sh/resource-policy keeps them, and so all resources, when the release is uninstalled. The names in the conversion's address are filled in here.
+Helm installs the crds/ directory once and never upgrades it. As templates, the CRDs are updated with each upgrade. The annotation
+helm.sh/resource-policy keeps them, and so all custom resources, when the release is uninstalled. The conversion webhook's Service reference is filled in here.
 
 A CRD with a file of the same name in files/shared is installed by several charts, together with the cluster-scoped objects in that file. Helm lets only
 one release own an object, so each of them is rendered only if it does not exist or belongs to this release. Subcharts of one release share no state

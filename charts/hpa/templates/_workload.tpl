@@ -2,7 +2,7 @@
 helm upgrade --reuse-values omits the defaults of values that the installed chart did not have. Read such values as (.Values.a).b.
 */}}
 
-{{- /* The chart's labels and further ones, each key once. Takes (list $ labels). */}}
+{{- /* Merges the chart's labels with additional ones. Takes (list $ labels). */}}
 {{- define "davit.labelsWith" -}}
 {{- $root := first . }}
 {{- mergeOverwrite (include "davit.labels" $root | fromYaml) (last . | default dict) (include "davit.selector" $root | fromYaml) | toYaml }}
@@ -25,7 +25,7 @@ helm upgrade --reuse-values omits the defaults of values that the installed char
 {{- end }}
 {{- end }}
 
-{{- /* The fields that every pod of the release has. */}}
+{{- /* Pod spec fields shared by all pods of the release. */}}
 {{- define "davit.pod" -}}
 {{- $secrets := list }}
 {{- range concat ((.Values.global).imagePullSecrets | default list) (.Values.imagePullSecrets | default list) }}
@@ -43,7 +43,7 @@ nodeSelector: {{- toYaml . | nindent 2 }}
 {{- end }}
 {{- end }}
 
-{{- /* The fields that every container of the release has. */}}
+{{- /* Fields shared by all containers of the release. */}}
 {{- define "davit.container" -}}
 {{- $image := .Values.image.repository }}
 {{- with (.Values.global).imageRegistry }}
@@ -70,12 +70,12 @@ securityContext: {{- toYaml .Values.securityContext | nindent 2 }}
 {{- toYaml $constraints }}
 {{- end }}
 
-{{- /* "true" or nothing. */}}
+{{- /* Renders "true" if metrics are enabled, otherwise nothing. */}}
 {{- define "davit.servesMetrics" -}}
 {{- if or .Values.serviceMonitor.enabled (dig "enabled" (dig "probes" true .Values.AsMap) (.Values.metrics | default dict)) }}true{{ end }}
 {{- end }}
 
-{{- /* Without a ServiceMonitor, the annotations by which most Prometheus configurations find a pod. */}}
+{{- /* The prometheus.io scrape annotations, used when there is no ServiceMonitor. */}}
 {{- define "davit.podAnnotations" -}}
 {{- $annotations := dict }}
 {{- if and (include "davit.servesMetrics" .) (not .Values.serviceMonitor.enabled) }}
@@ -84,7 +84,7 @@ securityContext: {{- toYaml .Values.securityContext | nindent 2 }}
 {{- mergeOverwrite $annotations (.Values.podAnnotations | default dict) | toYaml }}
 {{- end }}
 
-{{- /* Server-side apply rejects a variable that is set twice, so one in the value env replaces this one. Takes (list $ endpoints). */}}
+{{- /* Server-side apply rejects a variable that is set twice, so an entry in .Values.env replaces this one. Takes (list $ endpoints). */}}
 {{- define "davit.exposure" -}}
 {{- $name := "MANAGEMENT_ENDPOINTS_WEB_EXPOSURE_INCLUDE" }}
 {{- $endpoints := last . }}

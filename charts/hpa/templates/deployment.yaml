@@ -1,10 +1,10 @@
 {{- if and (gt (int .Values.replicas) 1) (not .Values.leaderElection) }}
-{{- fail "several replicas need leaderElection: true, or all of them act at once" }}
+{{- fail "multiple replicas require leaderElection: true, otherwise all of them reconcile concurrently" }}
 {{- end }}
 {{- $strategy := .Values.strategy | default dict }}
 {{- if not .Values.leaderElection }}
 {{- if and $strategy (ne ($strategy.type | default "") "Recreate") }}
-{{- fail "a rolling update needs leaderElection: true, or the old and the new pod act at once" }}
+{{- fail "a rolling update needs leaderElection: true, otherwise the old and the new pod reconcile concurrently" }}
 {{- end }}
 {{- $strategy = dict "type" "Recreate" }}
 {{- else if ne ($strategy.type | default "") "Recreate" }}
@@ -70,7 +70,7 @@ spec:
           value: /etc/davit/webhook
         {{- end }}
         {{- end }}
-        {{- /* Variables that the chart's additions compute from their own values. */}}
+        {{- /* Environment variables that the chart's custom templates compute from their own values. */}}
         {{- if .Files.Get "files/env.tpl" }}
         {{- tpl (.Files.Get "files/env.tpl") . | trim | nindent 8 }}
         {{- end }}
@@ -102,7 +102,7 @@ spec:
           timeoutSeconds: 3
         readinessProbe:
           {{- if $converts }}
-          # The API server asks only ready pods for conversions, and without them the operator may not be able to read its resources.
+          # Conversion requests are routed only to ready pods, and the operator may need conversion to read its own resources.
           tcpSocket:
             port: webhook
           {{- else }}

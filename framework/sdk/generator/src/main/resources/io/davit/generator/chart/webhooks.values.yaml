@@ -1,9 +1,9 @@
-# The API server asks the operator about writes, and has it convert between versions.
+# The operator's admission and conversion webhooks.
 webhooks:
   enabled: true
   port: 9443
-  # By default the operator makes its certificate itself, and renews it.
+  # Use cert-manager for the serving certificate. By default the operator generates and renews its own.
   certManager:
     enabled: false
-    # By default an Issuer of the release's own.
+    # Defaults to an Issuer that the release creates.
     issuerRef: {}

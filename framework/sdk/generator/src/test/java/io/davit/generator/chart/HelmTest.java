@@ -138,7 +138,7 @@ class HelmTest {
                 .contains("name: ours\n")
                 .doesNotContain("isCA");
         assertThat(helm.fail("template", chart, "--set", "webhooks.enabled=false"))
-                .contains("cronjobs.batch.example.com has several versions, which only webhooks convert");
+                .contains("cronjobs.batch.example.com has multiple versions and requires a conversion webhook");
         assertThat(helm.run(
                         "template",
                         chart,
@@ -238,7 +238,7 @@ class HelmTest {
         String chart = chart(Samples.WEBPAGE);
 
         assertThat(helm.fail("template", chart, "--set", "leaderElection=false,replicas=2"))
-                .contains("several replicas need leaderElection: true");
+                .contains("multiple replicas require leaderElection: true");
         assertThat(helm.fail("template", chart, "--set", "replica=2")).contains("'replica' not allowed");
     }
 

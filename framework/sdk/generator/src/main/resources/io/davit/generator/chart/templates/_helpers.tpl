@@ -1,10 +1,10 @@
-{{- /* The release's name, with the chart's unless it is in there already. */}}
+{{- /* The release name, combined with the chart name unless it already contains it. */}}
 {{- define "davit.name" -}}
 {{- $name := ternary .Release.Name (printf "%s-%s" .Release.Name .Chart.Name) (contains .Chart.Name .Release.Name) }}
 {{- $name | trunc 50 | trimSuffix "-" }}
 {{- end }}
 
-{{- /* Releases in several namespaces share the names of what belongs to the cluster. */}}
+{{- /* The name of cluster-scoped objects, which must be unique among releases in all namespaces. */}}
 {{- define "davit.clusterName" -}}
 {{ .Release.Namespace }}-{{ include "davit.name" . }}
 {{- end }}
@@ -18,7 +18,7 @@ app.kubernetes.io/name: {{ .Chart.Name }}
 app.kubernetes.io/instance: {{ toYaml .Release.Name }}
 {{- end }}
 
-{{- /* Common labels replace neither the selector nor the label by which Helm knows its objects. */}}
+{{- /* Common labels replace neither the selector nor Helm's ownership label. */}}
 {{- define "davit.labels" -}}
 {{- $versions := dict "app.kubernetes.io/version" (.Chart.AppVersion | replace "+" "_" | trunc 63)
   "helm.sh/chart" (printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" | trunc 63 | trimSuffix "-") }}

@@ -28,6 +28,6 @@ spec:
   endpoints:
   - port: management
     path: /actuator/prometheus
-    honorLabels: true # a metric's own namespace is that of the resource it tells of
+    honorLabels: true # keep a metric's namespace label, which refers to the reconciled resource
     interval: {{ .Values.serviceMonitor.interval }}
 {{- end }}

@@ -17,7 +17,7 @@ spec:
     port: 443
     targetPort: webhook
 ---
-# The operator fills these two when the API server has reached it, and empties them when it stops.
+# The operator adds its webhooks to these two configurations once the API server can reach it, and removes them when it stops.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingWebhookConfiguration
 metadata:
@@ -82,7 +82,7 @@ spec:
   issuerRef: {{- toYaml $issuer | nindent 4 }}
 {{- else }}
 ---
-# The operator keeps its certificate and the authority that signed it here.
+# The operator stores its serving certificate and its CA in this Secret.
 apiVersion: v1
 kind: Secret
 metadata:
@@ -102,13 +102,13 @@ rules:
   resources: [mutatingwebhookconfigurations, validatingwebhookconfigurations]
   resourceNames: [{{ $clusterName }}]
   verbs: [get, patch, create]
-# A configuration or Secret that somebody deletes is created again with this role as its owner.
+# A deleted webhook configuration or Secret is recreated with this role as its owner.
 - apiGroups: [rbac.authorization.k8s.io]
   resources: [clusterroles]
   resourceNames: [{{ $clusterName }}-webhook]
   verbs: [get]
 {{- if and $converted .Values.crds.install }}
-# The API server is told where to ask for conversions.
+# Registers the conversion webhook in the CRDs.
 - apiGroups: [apiextensions.k8s.io]
   resources: [customresourcedefinitions]
   resourceNames: {{- toYaml $converted | nindent 2 }}
@@ -141,16 +141,16 @@ rules:
   resources: [secrets]
   resourceNames: [{{ $clusterName }}-webhook]
   verbs: [get, update]
-# Whoever deletes the Secret gets another one. This verb cannot be limited to a name.
+# Recreates the Secret if it is deleted. RBAC cannot restrict create by resource name.
 - apiGroups: [""]
   resources: [secrets]
   verbs: [create]
 {{- end }}
-# A dry run tells whether the API server reaches the webhooks.
+# A dry-run request checks that the API server can reach the webhooks.
 - apiGroups: [coordination.k8s.io]
   resources: [leases]
   verbs: [create]
-# The last replica to stop tells the API server to ask no more.
+# The last replica unregisters the admission webhooks when it shuts down.
 - apiGroups: [discovery.k8s.io]
   resources: [endpointslices]
   verbs: [list]
@@ -171,5 +171,5 @@ subjects:
   namespace: {{ toYaml .Release.Namespace }}
 {{- end }}
 {{- else if and $converted .Values.crds.install }}
-{{- fail (printf "%s has several versions, which only webhooks convert: set webhooks.enabled=true" (first $converted)) }}
+{{- fail (printf "%s has multiple versions and requires a conversion webhook: set webhooks.enabled=true" (first $converted)) }}
 {{- end }}
