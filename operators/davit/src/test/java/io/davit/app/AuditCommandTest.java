@@ -173,7 +173,7 @@ class AuditCommandTest {
 
     @Test
     void theGuideNamesEveryPoint() {
-        assertThat(Path.of("../../src-docs/guide/production.md"))
+        assertThat(Path.of("../../src-docs/guide/production-readiness.md"))
                 .content()
                 .contains(ProductionAudit.points().stream()
                         .map(id -> "`" + id + "`")
