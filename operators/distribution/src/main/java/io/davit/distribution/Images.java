@@ -19,7 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** Puts the layers that {@code src/main/sh/build} has made together, and saves the images as files or pushes them. */
+/** Assembles the layers that {@code src/main/sh/build} produced into images, and saves or pushes them. */
 public final class Images {
 
     private static final String HOME = "/usr/lib/davit";
@@ -39,8 +39,8 @@ public final class Images {
     }
 
     /**
-     * Takes the build directory, the version, the time of all files, and the images' names with commas between them. The property {@code davit.registry}
-     * says where to push them.
+     * Takes the build directory, the version, the timestamp for all files, and comma-separated image names. The {@code
+     * davit.registry} property sets the registry to push to.
      */
     public static void main(String... arguments) throws Exception {
         Images images = new Images(Path.of(arguments[0]), arguments[1], Instant.parse(arguments[2]));
@@ -65,7 +65,9 @@ public final class Images {
                 .setUser(Layer.USER);
     }
 
-    /** Java and nothing else: users' operators can start from it, so it has no labels that they would inherit. */
+    /**
+     * Returns the Java-only base image. Users' operators can build on it, so it has no labels that they would inherit.
+     */
     private JibContainerBuilder base() throws IOException {
         return libraries()
                 .addFileEntriesLayer(Layer.of(layers.resolve("runtime"), time))
@@ -73,7 +75,7 @@ public final class Images {
                 .addEnvironmentVariable("LANG", "C.UTF-8");
     }
 
-    /** A shell and GNU tar, without Java. */
+    /** Returns the data mover image: a shell and GNU tar, without Java. */
     private JibContainerBuilder dataMover() throws IOException {
         return labeled(DATA_MOVER, libraries())
                 .addFileEntriesLayer(Layer.of(layers.resolve("shell"), time))

@@ -10,7 +10,7 @@ import java.time.Instant;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** A directory as a layer of an image. The same files always give the same layer, whoever owns them and whenever they were written. */
+/** Converts a directory to a reproducible image layer, independent of file owners and modification times. */
 final class Layer {
 
     static final String USER = "1000:1000";
@@ -39,7 +39,10 @@ final class Layer {
         return layer.build();
     }
 
-    /** Jib writes no symbolic links, so each becomes a copy. An absolute one means a file of the image, not of this machine. */
+    /**
+     * Resolves a symbolic link, because Jib can only copy its target. An absolute link refers to a file in the image,
+     * not on this machine.
+     */
     private static Path followed(Path root, Path file) throws IOException {
         Path reached = file;
         for (int links = 0; links < MOST_LINKS && Files.isSymbolicLink(reached); links++) {

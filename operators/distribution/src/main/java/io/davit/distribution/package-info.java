@@ -1,4 +1,4 @@
-/** Makes container images out of directories of files. */
+/** Builds container images from directories. */
 @NullMarked
 package io.davit.distribution;
 

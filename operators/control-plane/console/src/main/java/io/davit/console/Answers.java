@@ -4,14 +4,17 @@ import io.davit.apiserver.request.Query;
 import io.davit.apiserver.security.Frontend.Visitor;
 import tools.jackson.databind.JsonNode;
 
-/** What the page asks beside the Kubernetes API, at {@code /console/ask/TOPIC}: explanations, and the timeline. */
+/**
+ * Handles the console's own queries at {@code /console/ask/TOPIC}, which the Kubernetes API cannot serve: explanations
+ * and the timeline.
+ */
 @FunctionalInterface
 public interface Answers {
 
     /**
-     * Answers with no more than the visitor may read. It may block.
+     * Returns the result of a query, limited to what the user is authorized to read. May block.
      *
-     * @throws io.davit.model.error.ApiException for a question that has no answer
+     * @throws io.davit.model.error.ApiException if the query is invalid or has no result
      */
     JsonNode answer(String topic, Query query, Visitor visitor);
 }

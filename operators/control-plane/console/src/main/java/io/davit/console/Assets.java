@@ -12,7 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPOutputStream;
 
-/** The files of the page and of its libraries. Each is read and compressed when a browser first asks for it. */
+/** The static files of the console and its libraries. Each is read and compressed on its first request. */
 final class Assets {
 
     private static final String HERE = "io/davit/console/";
@@ -27,7 +27,7 @@ final class Assets {
 
     private final Map<String, Asset> loaded = new ConcurrentHashMap<>();
 
-    /** A file as it is sent. */
+    /** A static file, ready to be served. */
     static final class Asset {
         final String type;
         final String tag;
@@ -42,7 +42,7 @@ final class Assets {
         }
     }
 
-    /** @param name such as {@code views/list.js} */
+    /** Finds a file by its relative path, such as {@code views/list.js}. */
     Optional<Asset> find(String name) {
         if (!NAME.matcher(name).matches()) {
             return Optional.empty();
@@ -71,7 +71,10 @@ final class Assets {
                         new IllegalStateException(resource + " is missing, or its checksum is not in libraries.lock"));
     }
 
-    /** Preact's hooks import it by a bare name. An import map would resolve that, but is an inline script. */
+    /**
+     * Rewrites the bare {@code preact} import of Preact's hooks. An import map would resolve it, but is an inline
+     * script.
+     */
     private static byte[] withRelativeImports(byte[] module) {
         return new String(module, UTF_8)
                 .replace("from\"preact\"", "from\"./preact.js\"")

@@ -18,12 +18,18 @@ import reactor.core.publisher.Mono;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The console on the port of an API server. Requests of its page pass authentication, audit and authorization like those of any client. */
+/**
+ * Serves the console on the API server's port. Its requests pass authentication, audit and authorization like those of
+ * any client.
+ */
 public final class Console implements Frontend, Authenticator {
 
     public static final String PATH = Routes.ROOT;
 
-    /** Answers a POST by any authenticated client with a {@code code}, which signs one browser in as that client. */
+    /**
+     * The path to which an authenticated client POSTs for a one-time {@code code} that signs a browser in as that
+     * client.
+     */
     public static final String CODE_PATH = PATH + "code";
 
     public static final Duration CODE_LIFETIME = Duration.ofMinutes(2);
@@ -34,10 +40,10 @@ public final class Console implements Frontend, Authenticator {
         this.routes = new Routes(new OnServer(answers), true, CODE_LIFETIME, clock);
     }
 
-    /** The same server, with a console. */
+    /** Returns the server options with the console added. */
     public static DavitServerOptions addTo(DavitServerOptions options, Answers answers) {
         Console console = new Console(answers, options.clock());
-        // first, so that the secret of a session is never sent to a token webhook
+        // first, so that a session secret is never sent to a token webhook
         List<Authenticator> all = new ArrayList<>(List.of(console));
         all.addAll(options.authenticators());
         return options.withFrontend(console).withAuthenticators(all);
@@ -55,7 +61,7 @@ public final class Console implements Frontend, Authenticator {
                 : Replies.refuse(visit, Statuses.unauthorized());
     }
 
-    /** Knows the sessions that began without a token, as with a client certificate. */
+    /** Authenticates sessions that were created without a token, for example with a client certificate. */
     @Override
     public @Nullable Identity identify(Credentials shown) {
         return routes.sessions()

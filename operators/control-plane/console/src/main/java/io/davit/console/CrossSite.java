@@ -6,7 +6,8 @@ import io.netty.handler.codec.http.HttpMethod;
 import reactor.netty.http.server.HttpServerRequest;
 
 /**
- * Recognizes what a page of another origin makes a browser send. A browser adds its client certificate to such requests, whoever wrote the page.
+ * Detects cross-site requests (CSRF). Browsers attach their client certificate to such requests, whichever site sent
+ * them.
  *
  * @see <a href="https://www.w3.org/TR/fetch-metadata/">Fetch Metadata Request Headers</a>
  */
@@ -14,7 +15,10 @@ final class CrossSite {
 
     private CrossSite() {}
 
-    /** Links may be followed. Requests with a token are not forged either: no page can add one for another origin. */
+    /**
+     * Returns whether to reject the request as cross-site. Link navigation is allowed, as are requests with a token,
+     * which another site cannot add.
+     */
     static boolean isForbidden(HttpServerRequest request) {
         HttpHeaders headers = request.requestHeaders();
         if (headers.contains(HttpHeaderNames.AUTHORIZATION)) {
@@ -31,7 +35,10 @@ final class CrossSite {
         return !isLink;
     }
 
-    /** WebSockets come without fetch metadata. Some client libraries make up an origin, so only those of browsers count. */
+    /**
+     * Checks the {@code Origin} header, because WebSockets have no fetch metadata. Only browsers are checked: some
+     * client libraries send an arbitrary origin.
+     */
     private static boolean isForeignOrigin(HttpHeaders headers) {
         String origin = headers.get(HttpHeaderNames.ORIGIN);
         return origin != null

@@ -26,7 +26,10 @@ import reactor.netty.http.websocket.WebsocketInbound;
 import reactor.netty.http.websocket.WebsocketOutbound;
 import reactor.netty.resources.ConnectionProvider;
 
-/** Passes requests of the page on to a cluster, and streams the responses back. Only the headers that the page needs go either way. */
+/**
+ * Proxies the console's requests to a cluster and streams the responses back. Only the headers that the console needs
+ * are forwarded, in either direction.
+ */
 final class Forwarder implements AutoCloseable {
 
     private static final List<String> THERE = List.of("Accept", "Content-Type", "Content-Length");
@@ -58,7 +61,7 @@ final class Forwarder implements AutoCloseable {
     }
 
     Mono<Void> forward(Visit visit) {
-        // anything else could continue the cluster's host name
+        // any other target could extend the cluster's host name
         if (!visit.target().startsWith("/")) {
             return Replies.refuse(visit, Statuses.noSuchPath());
         }
@@ -110,7 +113,9 @@ final class Forwarder implements AutoCloseable {
                 .then();
     }
 
-    /** Lasts until either side closes. {@code sendWebsocket} itself completes with the handshake. */
+    /**
+     * Relays WebSocket frames until either side closes. {@code sendWebsocket} alone would complete after the handshake.
+     */
     private static Mono<Void> bridge(
             Visit visit, String protocol, WebsocketInbound fromCluster, WebsocketOutbound toCluster) {
         Sinks.Empty<Void> closed = Sinks.empty();

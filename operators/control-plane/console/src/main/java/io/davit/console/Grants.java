@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Secrets that stand for a visitor for a while. A user's oldest one gives way to a new one, so no user can fill the memory or sign others out. */
+/**
+ * Stores expiring secrets that identify a user. A new secret evicts the same user's oldest, so no user can exhaust
+ * memory or sign others out.
+ */
 final class Grants {
 
     static final int MOST_OF_A_USER = 32;
@@ -47,7 +50,7 @@ final class Grants {
                 .map(Grant::visitor);
     }
 
-    /** Finds a secret for the last time. */
+    /** Looks up a secret and invalidates it. */
     synchronized Optional<Visitor> take(String secret) {
         Optional<Visitor> found = find(secret);
         byDigest.remove(Secrets.digest(secret));

@@ -22,13 +22,16 @@ import reactor.netty.http.server.HttpServerResponse;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The console for any cluster, on a loopback port. It forwards the requests of a signed-in browser with the credentials of a kubeconfig. */
+/**
+ * Serves the console for any cluster on a loopback port. It proxies the requests of a signed-in browser with the
+ * credentials of a kubeconfig.
+ */
 public final class LocalConsole implements AutoCloseable {
 
     private static final String LOOPBACK = "127.0.0.1";
     private static final Visitor OWNER = new Visitor(Caller.of("kubeconfig"), "", Instant.MAX);
 
-    /** There is one code at a time, on the terminal of whoever started the console. It lasts until it is used. */
+    /** Only one sign-in code exists at a time, printed on the user's terminal. It is valid until used. */
     private static final Duration CODE_LIFETIME = Duration.ofDays(365);
 
     private final Routes routes;
@@ -40,15 +43,15 @@ public final class LocalConsole implements AutoCloseable {
      * The cluster to show.
      *
      * @param tls null for plain HTTP
-     * @param token asked for each request, and may block; empty without one
+     * @param token called for each request and may block; returns an empty string if there is no token
      */
     public record Cluster(URI server, @Nullable SSLContext tls, Supplier<String> token) {}
 
     /**
-     * Starts to serve.
+     * Starts the server.
      *
-     * @param port 0 picks a free one
-     * @param nextCode is given a new code whenever one has been used
+     * @param port 0 picks a free port
+     * @param nextCode receives a new sign-in code whenever one has been used
      */
     public LocalConsole(Cluster cluster, int port, Answers answers, Consumer<String> nextCode) {
         this.nextCode = nextCode;
@@ -65,7 +68,7 @@ public final class LocalConsole implements AutoCloseable {
         return URI.create("http://" + LOOPBACK + ":" + server.port() + Routes.ROOT);
     }
 
-    /** A code that signs one browser in. */
+    /** Returns a new one-time sign-in code. */
     public String newCode() {
         return routes.newCode(OWNER);
     }

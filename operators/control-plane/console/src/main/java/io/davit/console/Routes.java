@@ -21,7 +21,7 @@ import reactor.core.scheduler.Schedulers;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Everything under {@code /console/}, on a server's port and on a port of its own alike. */
+/** Routes the requests under {@code /console/}, both on the API server's port and on a standalone port. */
 final class Routes {
 
     static final String ROOT = "/console/";
@@ -30,7 +30,7 @@ final class Routes {
     private static final String CODE_HEADER = "Davit-Console-Code";
     private static final String ASK = "ask/";
 
-    /** Answers take no seats of API Priority and Fairness, so they have a limit of their own. */
+    /** Console queries bypass API Priority and Fairness, so they have their own concurrency limit. */
     private static final int ANSWERS_AT_ONCE = 8;
 
     private final Assets assets = new Assets();
@@ -39,13 +39,13 @@ final class Routes {
     private final Grants codes;
     private final Host host;
 
-    /** What differs between the two places where the console is served. */
+    /** The behavior that differs between the embedded and the standalone console. */
     interface Host extends Answers {
 
-        /** What the page must know before anybody signs in. */
+        /** Returns the information that the page needs before sign-in. */
         ObjectNode describe();
 
-        /** Who asks, in a session that is valid. */
+        /** Returns the user of the request's valid session. */
         Mono<Visitor> visitor(Visit visit);
 
         default void codeUsed() {}
@@ -61,14 +61,14 @@ final class Routes {
         return sessions;
     }
 
-    /** A code that signs one browser in as this visitor. */
+    /** Returns a one-time code that signs a browser in as this user. */
     String newCode(Visitor visitor) {
         String code = Secrets.code();
         codes.add(Secrets.normalize(code), visitor);
         return code;
     }
 
-    /** Answers what is the console's, and refuses other sites. Null for a request to the API. */
+    /** Handles console requests and rejects cross-site requests. Returns null for a request to the Kubernetes API. */
     @Nullable
     Mono<Void> answer(Visit visit) {
         String target = visit.target();
@@ -83,9 +83,10 @@ final class Routes {
     }
 
     /**
-     * Makes a request of the page one with a bearer token: the user's own, so that its expiry and revocation count, or else the session's secret.
+     * Sets the bearer token of a console request: the user's own token, so that its expiry and revocation apply, or
+     * otherwise the session secret.
      *
-     * @return false when there is no such session
+     * @return false if the session does not exist
      */
     boolean authorize(Visit visit, String secret) {
         Optional<Visitor> visitor = sessions.find(secret);
@@ -152,14 +153,17 @@ final class Routes {
                 .flatMap(visitor -> Replies.json(visit, Json.object().put("code", newCode(visitor))));
     }
 
-    /** By credentials of its own: a session that could begin another one would never end. */
+    /**
+     * Authenticates the request by its own credentials, not by a session: a session that could create another would
+     * never expire.
+     */
     private Mono<Visitor> authenticated(Visit visit) {
         return visit.visitor()
                 .filter(visitor -> sessions.find(visitor.token()).isEmpty())
                 .switchIfEmpty(Mono.error(Statuses::unauthorized));
     }
 
-    /** Empty without a session, and when the token that it began with is no longer valid. */
+    /** Returns the session's user; empty if there is no session or the token that created it is no longer valid. */
     private Mono<Visitor> visitor(Visit visit) {
         return authorize(visit) ? host.visitor(visit) : Mono.empty();
     }

@@ -8,7 +8,7 @@ import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.Locale;
 
-/** Random strings, and the digests under which they are looked up. */
+/** Generates random secrets and the digests under which they are stored. */
 final class Secrets {
 
     /** Crockford's Base32, which has no letters that look like digits. */
@@ -18,17 +18,17 @@ final class Secrets {
 
     private Secrets() {}
 
-    /** 200 bits. */
+    /** Returns a random 200-bit token. */
     static String token() {
         return random(40);
     }
 
-    /** 80 bits, in groups for people. */
+    /** Returns a random 80-bit code, grouped for readability. */
     static String code() {
         return String.join("-", random(4), random(4), random(4), random(4));
     }
 
-    /** A code without the differences in how people type it. */
+    /** Normalizes a code as typed by a user. */
     static String normalize(String code) {
         return code.toUpperCase(Locale.ROOT)
                 .replace("-", "")

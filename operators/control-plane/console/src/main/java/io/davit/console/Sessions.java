@@ -13,17 +13,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Who is signed in. A session's secret has two halves, and neither is of use alone.
+ * Manages browser sessions. A session secret has two halves, and both are required.
  *
- * <p>One is a cookie that scripts cannot read. The other is a key that the page sends in a header, which other sites cannot. A cookie alone would not
- * do: browsers send it to every port of the host, so to any other server on localhost.
+ * <p>One is an HttpOnly cookie. The other is a key that the page sends in a header, which other sites cannot do. A
+ * cookie alone is not enough: browsers send it to every port of the host, and so to any other server on localhost.
  */
 final class Sessions {
 
     static final Duration LIFETIME = Duration.ofHours(12);
     static final String KEY_HEADER = "Davit-Console-Key";
 
-    /** A WebSocket can have no other header than its protocols. */
+    /** Carries the key as a subprotocol, because browsers cannot set other headers on a WebSocket. */
     private static final String KEY_PROTOCOL = "key.console.davit.io.";
 
     private static final String TOKEN = "davit-console.";
@@ -37,7 +37,7 @@ final class Sessions {
         this.secure = secure;
     }
 
-    /** Sets the cookie of a new session, and returns its key. */
+    /** Creates a session, sets its cookie and returns its key. */
     String begin(Visit visit, Visitor visitor) {
         String cookie = Secrets.token();
         String key = Secrets.token();
@@ -52,7 +52,10 @@ final class Sessions {
         }
     }
 
-    /** Takes both halves out of a request, so that they reach no pod or extension server. Empty unless the page has sent it. */
+    /**
+     * Removes both halves of the secret from a request, so that they never reach a pod or an extension server. Returns
+     * empty unless the console sent the request.
+     */
     Optional<String> extract(Visit visit) {
         HttpHeaders headers = visit.request().requestHeaders();
         String key = headers.get(KEY_HEADER);
@@ -101,7 +104,7 @@ final class Sessions {
                                 + (secure ? "; Secure" : "") + more);
     }
 
-    /** Consoles on different ports of a host keep out of each other's way. */
+    /** Returns a per-port cookie name, so that consoles on the same host do not conflict. */
     private String cookieName(Visit visit) {
         return (secure ? "__Host-" : "") + "davit-console-" + visit.request().hostPort();
     }

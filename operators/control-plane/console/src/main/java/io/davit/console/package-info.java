@@ -1,4 +1,4 @@
-/** The web console's server side: the files of its page, and the sessions by which a browser uses the API. */
+/** The server side of the web console: its static files, and the sessions through which a browser uses the API. */
 @NullMarked
 package io.davit.console;
 

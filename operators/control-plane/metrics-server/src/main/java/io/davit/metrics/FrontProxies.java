@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Who may ask for others, as the API server publishes it.
+ * The front proxy (request header) authentication settings that the API server publishes.
  *
- * @param names that their certificates may have; none for any
+ * @param names the allowed client certificate names; empty allows any
  */
 record FrontProxies(List<X509Certificate> authorities, List<String> names) {
 
@@ -39,7 +39,7 @@ record FrontProxies(List<X509Certificate> authorities, List<String> names) {
         }
     }
 
-    /** @param certificate of one of the authorities */
+    /** Returns whether a certificate that one of the CAs signed has an allowed name. */
     boolean allow(X509Certificate certificate) {
         return names.isEmpty() || names.contains(Credential.owner(certificate));
     }

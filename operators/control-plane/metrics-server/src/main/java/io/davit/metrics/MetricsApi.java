@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The resources {@code nodes} and {@code pods} of {@code metrics.k8s.io/v1beta1}. */
+/** Serves the {@code nodes} and {@code pods} resources of {@code metrics.k8s.io/v1beta1}. */
 final class MetricsApi implements HttpHandler {
 
     private static final Logger LOG = LoggerFactory.getLogger(MetricsApi.class);
@@ -128,7 +128,7 @@ final class MetricsApi implements HttpHandler {
                 .build();
     }
 
-    /** The selectors are the API server's to read: it selects nodes and pods by them. */
+    /** Extracts the selectors from a query, to pass them to the API server when listing nodes and pods. */
     private static ListOptions options(String query) {
         Map<String, String> given = new HashMap<>();
         Stream.of(Objects.requireNonNullElse(query, "").split("&")).forEach(each -> {
@@ -220,13 +220,13 @@ final class MetricsApi implements HttpHandler {
         return item.put("timestamp", time.asText()).put("window", WINDOW);
     }
 
-    /** In the units that metrics-server uses. */
+    /** Writes the usage in the units that metrics-server uses. */
     private static void use(ObjectNode usage, JsonNode measured) {
         usage.put("cpu", measured.path("cpu").path("usageNanoCores").asLong() + "n")
                 .put("memory", measured.path("memory").path("workingSetBytes").asLong() / KIBI + "Ki");
     }
 
-    /** The only item of a list. */
+    /** Returns the only item of a list. */
     private static ObjectNode one(ObjectNode list, String resource, String name) {
         return list.path("items").isEmpty()
                 ? status(404, "NotFound", resource + ".metrics.k8s.io \"" + name + "\" not found")

@@ -19,10 +19,11 @@ import java.util.concurrent.Executors;
 import javax.net.ssl.SSLParameters;
 
 /**
- * Serves {@code metrics.k8s.io} on a loopback port, and registers it with an API server on the same machine. Only that may ask, for whomever it
- * lets. Nothing is measured before somebody asks.
+ * Serves {@code metrics.k8s.io} on a loopback port and registers it with an API server on the same machine. Only that
+ * API server may call it, on behalf of the users that it authorizes. Metrics are collected on demand.
  *
- * @see <a href="https://kubernetes.io/docs/tasks/debug/debug-cluster/resource-metrics-pipeline/">Resource metrics pipeline</a>
+ * @see <a href="https://kubernetes.io/docs/tasks/debug/debug-cluster/resource-metrics-pipeline/">Resource metrics
+ *     pipeline</a>
  */
 public final class MetricsServer implements Controller {
 

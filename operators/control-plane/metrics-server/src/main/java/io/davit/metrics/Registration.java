@@ -10,14 +10,14 @@ import java.security.cert.X509Certificate;
 import java.util.Base64;
 import java.util.List;
 
-/** Tells the API server where the metrics are, with a Service and an APIService. */
+/** Registers the metrics API with the API server through a Service and an APIService. */
 final class Registration {
 
     private static final String NAMESPACE = "kube-system";
     private static final String SERVICE = "davit-metrics";
     private static final String API_SERVICE = "v1beta1.metrics.k8s.io";
 
-    /** Whom the certificate must be for. */
+    /** The host name that the serving certificate must have. */
     static final String HOST = SERVICE + "." + NAMESPACE + ".svc";
 
     private final KubernetesClient client;
@@ -26,7 +26,7 @@ final class Registration {
         this.client = client;
     }
 
-    /** Whether nobody else serves metrics: who installs another server of them wants its. */
+    /** Returns whether no other metrics server is registered. One that a user installs takes precedence. */
     boolean isFree() {
         APIService present =
                 client.resources(APIService.class).withName(API_SERVICE).get();

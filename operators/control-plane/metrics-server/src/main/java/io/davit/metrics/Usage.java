@@ -15,7 +15,7 @@ import java.util.stream.Gatherers;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What nodes and their pods use, as the agents of the nodes say. An answer is good for a few seconds. */
+/** Reads the resource usage of nodes and pods from the kubelets, and caches it for a few seconds. */
 final class Usage {
 
     private static final Logger LOG = LoggerFactory.getLogger(Usage.class);
@@ -33,7 +33,7 @@ final class Usage {
 
     private record Answer(Instant at, JsonNode summary) {}
 
-    /** The summary of each node that answers. */
+    /** Returns the stats summary of each node that responds. */
     Map<String, JsonNode> of(Collection<String> nodes) {
         answers.values().removeIf(answer -> isOld(answer));
         Map<String, JsonNode> summaries = new HashMap<>();

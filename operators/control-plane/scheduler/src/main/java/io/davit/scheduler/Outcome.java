@@ -15,7 +15,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Does what was decided. */
+/** Carries out a scheduling decision. */
 record Outcome(
         Placement placement,
         SchedulingQueue queue,
@@ -50,7 +50,7 @@ record Outcome(
             queue.waitsForClaims(pod);
             volumes.ask(plan, node);
             nominate(pod, node);
-            return Next.change(); // of a claim
+            return Next.change(); // the message is about a claim
         }
         if (!devices.write(placement.promised(pod))) {
             placement.undo(pod);
@@ -66,7 +66,7 @@ record Outcome(
             }
             if (!binder.bind(pod, profile, node)) {
                 placement.undo(pod);
-                return Next.after(SOON); // unless it is gone or bound by then
+                return Next.after(SOON); // retried unless it is deleted or bound by then
             }
             return Next.change();
         } catch (Failure e) {
@@ -75,7 +75,7 @@ record Outcome(
         }
     }
 
-    /** So that the next try is for the same node. */
+    /** Nominates the node, so that the next attempt uses it again. */
     private void nominate(Pod pod, String node) {
         if (!node.equals(PodDemand.nominatedNode(pod))) {
             status.nominate(pod, node);

@@ -32,7 +32,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** Decides for one pod after the other, on a picture of the cluster that is kept up to date. */
+/** Runs the scheduling cycle for one pod at a time, against an up-to-date cache of the cluster. */
 final class Placement {
 
     private final Watched<Pod> pods;
@@ -44,12 +44,14 @@ final class Placement {
     private final Board board = new Board();
     private boolean complete;
 
-    /** Held for a decision. Meanwhile watches go on, and what they report waits. */
+    /** Held during a scheduling decision. Watch events that arrive meanwhile are queued. */
     private final ReentrantLock deciding = new ReentrantLock();
 
     private final Queue<Runnable> news = new ConcurrentLinkedQueue<>();
 
-    /** @param deviceClaims may be behind what was decided */
+    /**
+     * @param deviceClaims the ResourceClaim cache, which may lag behind scheduling decisions
+     */
     Placement(
             Cluster cluster,
             Watched<Pod> pods,
@@ -72,13 +74,13 @@ final class Placement {
         deviceClaims.onChange(change -> queue.deviceClaimChanged(change.object()));
     }
 
-    /** Where the pod goes. From now on it takes its room there. */
+    /** Selects a node for the pod and assumes the pod on it, which reserves its resources. */
     Decision decide(Pod pod, Profile profile) {
         deciding.lock();
         try {
             readNews();
             PodDemand demand = PodDemand.of(pod);
-            board.take(demand.uid()); // while its volumes are made it has its room already
+            board.take(demand.uid()); // its resources stay reserved while its volumes are provisioned
             promised.forget(demand.uid());
             ClusterState cluster = board.state(known);
             Decision decision = Decision.of(demand, cluster, profile, variation);
@@ -94,7 +96,7 @@ final class Placement {
                 case Decision.Preempting preempting -> board.nominate(demand, preempting.node());
                 case Decision.Nowhere _, Decision.Failed _ -> board.remove(demand.uid());
                 case Decision.Waiting _ -> {
-                    // Its room there stays kept.
+                    // Its resources stay reserved on that node.
                 }
             }
             return decision;
@@ -103,7 +105,7 @@ final class Placement {
         }
     }
 
-    /** What has to happen to the pod's volumes before it can be on the node. */
+    /** Returns the volume bindings and provisioning that the pod needs on the node. */
     VolumePlan volumes(Pod pod, String node) {
         deciding.lock();
         try {
@@ -123,27 +125,27 @@ final class Placement {
         return board.nodes().stream().filter(each -> each.name().equals(name)).findFirst();
     }
 
-    /** Why the pod need not be looked at yet; empty if it may be. */
+    /** Returns why the pod is waiting for its claims, or an empty string if it can be scheduled. */
     String waitsForClaims(Pod pod) {
         return PodClaims.of(pod, promised).problem();
     }
 
-    /** The claims that the pod uses, as they are written. */
+    /** Returns the pod's ResourceClaims as stored in the API server. */
     List<ResourceClaim> claims(Pod pod) {
         return PodClaims.of(pod, promised).all();
     }
 
-    /** The claims that have to be written before the pod can be on the node that it was given. */
+    /** Returns the ResourceClaims that must be updated before the pod is bound to its selected node. */
     List<ResourceClaim> promised(Pod pod) {
         return promised.of(pod.getMetadata().getUid());
     }
 
-    /** What was promised to the pod is written. */
+    /** Records that the pod's assumed ResourceClaims have been written. */
     void kept(Pod pod) {
         promised.forget(pod.getMetadata().getUid());
     }
 
-    /** A claim that keeps the pod from nodes where it would fit. */
+    /** Returns an allocated but unused ResourceClaim that keeps the pod off nodes where it would fit. */
     Optional<ResourceClaim> idleClaim(Pod pod) {
         if (!PodClaims.areUsed(pod)) {
             return Optional.empty();
@@ -156,7 +158,7 @@ final class Placement {
         }
     }
 
-    /** Less important pods for which room is being made on the node: another one needs it now. */
+    /** Returns the lower-priority pods that are nominated to the node and lose their nomination to this pod. */
     List<PodDemand> displaced(Pod by, String node) {
         int priority = PodDemand.of(by).priority();
         deciding.lock();
@@ -170,7 +172,7 @@ final class Placement {
         }
     }
 
-    /** The pod did not get the node. */
+    /** Forgets an assumed pod that was not bound. */
     void undo(Pod pod) {
         promised.forget(pod.getMetadata().getUid());
         tell(() -> board.remove(pod.getMetadata().getUid()));
@@ -238,7 +240,7 @@ final class Placement {
         }
     }
 
-    /** Whether more has changed than the node's reports that it is well. */
+    /** Returns whether the node changed in more than its heartbeat. */
     private static boolean differ(Node before, Node after) {
         return !Objects.equals(before.getSpec(), after.getSpec())
                 || !Objects.equals(

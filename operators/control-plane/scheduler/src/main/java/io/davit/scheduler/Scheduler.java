@@ -21,7 +21,7 @@ import java.util.Random;
 import java.util.function.Function;
 
 /**
- * Binds each pod that has no node to the one that fits it best.
+ * Binds each unscheduled pod to the node that fits it best, like kube-scheduler.
  *
  * @see <a href="https://kubernetes.io/docs/concepts/scheduling-eviction/kube-scheduler/">Kubernetes scheduler</a>
  */
@@ -32,12 +32,16 @@ public final class Scheduler implements Controller {
     private final SchedulerConfiguration configuration;
     private final Map<String, Profile> profiles;
 
-    /** @param schedulerName the {@code schedulerName} of the pods that it looks after */
+    /**
+     * @param schedulerName the {@code schedulerName} of the pods to schedule
+     */
     public Scheduler(String schedulerName) {
         this(SchedulerConfiguration.usual(schedulerName));
     }
 
-    /** One for each profile. They share what they know of nodes, so that none gives away what another has given. */
+    /**
+     * Creates a scheduler for all profiles of the configuration. They share one cache, so they never overcommit a node.
+     */
     public Scheduler(SchedulerConfiguration configuration) {
         this.configuration = configuration;
         this.profiles = Profile.of(configuration).stream().collect(toMap(Profile::schedulerName, Function.identity()));

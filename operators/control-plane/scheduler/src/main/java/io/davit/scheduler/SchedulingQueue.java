@@ -18,7 +18,9 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** Pods that fitted nowhere. They are tried again when the cluster has changed in a way that may help, with growing pauses, or after five minutes. */
+/**
+ * Holds unschedulable pods. They are retried with backoff after a cluster change that may help, or after five minutes.
+ */
 final class SchedulingQueue {
 
     private static final Duration LONGEST_WAIT = Duration.ofMinutes(5);
@@ -28,15 +30,15 @@ final class SchedulingQueue {
     private final Duration longestPause;
     private final Map<Key, Try> tries = new HashMap<>();
 
-    /** Pods that a decision is being made for. */
+    /** Pods in a scheduling cycle. */
     private final Map<Key, Pod> deciding = new HashMap<>();
 
-    /** Those of them for which the cluster has changed meanwhile: the decision may not know of it. */
+    /** In-flight pods for which the cluster changed during the cycle, so that the decision may be stale. */
     private final Set<Key> helped = new HashSet<>();
 
     /**
-     * @param count how often it was tried
-     * @param again when it is tried next, if nothing helps it before
+     * @param count the number of attempts
+     * @param again the time of the next attempt, unless a cluster change triggers it earlier
      */
     private record Try(Pod pod, int count, Instant at, Instant again) {
 
@@ -69,7 +71,7 @@ final class SchedulingQueue {
         return left.isNegative() ? Duration.ZERO : left;
     }
 
-    /** From here on nothing that changes is missed: the decision sees it, or the pod is tried again. */
+    /** Marks the pod as in flight. Any later cluster change is either seen by the decision or triggers a retry. */
     synchronized void begin(Pod pod) {
         deciding.put(Key.of(pod), pod);
     }
@@ -79,7 +81,11 @@ final class SchedulingQueue {
         helped.remove(Key.of(pod));
     }
 
-    /** @param hopeful whether it may fit next time though nothing changes */
+    /**
+     * Records a failed attempt.
+     *
+     * @param hopeful whether a retry may succeed without a cluster change
+     */
     synchronized void failed(Pod pod, boolean hopeful) {
         Key key = Key.of(pod);
         Try last = tries.get(key);
@@ -88,7 +94,7 @@ final class SchedulingQueue {
         tries.put(key, hopeful || helped.contains(key) ? failed.sooner(afterPause(failed)) : failed);
     }
 
-    /** The pod needs nothing but claims, to volumes or devices, which others make. */
+    /** Records that the pod only waits for its PVCs or ResourceClaims. */
     synchronized void waitsForClaims(Pod pod) {
         Key key = Key.of(pod);
         tries.put(key, new Try(pod, 0, cluster.now(), cluster.now()));
@@ -101,17 +107,17 @@ final class SchedulingQueue {
         tries.remove(key);
     }
 
-    /** There may be room now. */
+    /** Requeues pods because capacity may have become available. */
     void roomChanged() {
         wake(pod -> true);
     }
 
-    /** A pod has got a node: others may be waiting for one that they want to be near to. */
+    /** Requeues pods with pod affinity, because another pod was scheduled. */
     void podPlaced() {
         wake(pod -> !PodTerms.of(pod.getSpec()).near().isEmpty());
     }
 
-    /** A claim may have its volume now. Nobody but its pods waits for that, so they need no pause. */
+    /** Requeues the pods of a PVC that may now be bound. Only they wait for it, so no backoff applies. */
     void claimChanged(PersistentVolumeClaim claim) {
         wakeAtOnce(
                 claim,
@@ -119,12 +125,12 @@ final class SchedulingQueue {
                         .anyMatch(use -> use.name().equals(claim.getMetadata().getName())));
     }
 
-    /** There may be devices that nobody has. */
+    /** Requeues pods because devices may have become available. */
     void devicesChanged() {
         wake(PodClaims::areUsed);
     }
 
-    /** The same, and a pod may have waited for this claim to be made. */
+    /** Requeues pods that wait for devices or for this ResourceClaim to be created. */
     void deviceClaimChanged(ResourceClaim claim) {
         wakeAtOnce(claim, pod -> PodClaims.mayUse(pod, claim));
         devicesChanged();

@@ -1,4 +1,4 @@
-/** Gives each new pod the node that fits it best. */
+/** The scheduler, which binds each new pod to the node that fits it best. */
 @NullMarked
 package io.davit.scheduler;
 

@@ -6,17 +6,17 @@ import java.security.CodeSource;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Where a project's build keeps what it makes: each project has its own, and Git ignores it. */
+/** Locates a project's build output directory, which is specific to the project and ignored by Git. */
 final class BuildDirectory {
 
-    /** Of Maven, with the classes one level below, and of Gradle, with three. */
+    /** Maven's directory, with classes one level below, and Gradle's, with classes three levels below. */
     private static final Set<String> NAMES = Set.of("target", "build");
 
     private static final int LEVELS = 3;
 
     private BuildDirectory() {}
 
-    /** The one that holds the class; where there is none, {@code .davit} in the working directory. */
+    /** Returns the build directory that contains the class, or otherwise {@code .davit} in the working directory. */
     static Path of(@Nullable Class<?> application) {
         CodeSource source =
                 application == null ? null : application.getProtectionDomain().getCodeSource();

@@ -18,7 +18,7 @@ import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.util.ClassUtils;
 
-/** Installs the definitions of the application's custom resources, before its operators start. */
+/** Installs the application's CRDs before its operators start. */
 final class DefinitionInstaller implements SmartInitializingSingleton {
 
     private static final Logger LOG = LoggerFactory.getLogger(DefinitionInstaller.class);
@@ -82,7 +82,7 @@ final class DefinitionInstaller implements SmartInitializingSingleton {
                                 && each.getStatus().equals("True"));
     }
 
-    /** What the server says, or why it cannot be reached. */
+    /** Returns the server's error message, or why it is unreachable. */
     private static String reason(KubernetesClientException e) {
         if (e.getStatus() != null && e.getStatus().getMessage() != null) {
             return e.getStatus().getMessage().replaceAll("\\s+", " ");

@@ -17,9 +17,9 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 
 /**
- * Gives an application that is developed a cluster of its own, unless one is named.
+ * Starts an embedded cluster for an application in development, unless a cluster is configured.
  *
- * <p>Tests are left alone; Spring Boot marks their applications with a property.
+ * <p>Does not apply to tests, which Spring Boot marks with a property.
  */
 @AutoConfiguration(beforeName = "io.davit.operator.runtime.boot.OperatorAutoConfiguration")
 @ConditionalOnProperty(prefix = "davit.development", name = "enabled", matchIfMissing = true)

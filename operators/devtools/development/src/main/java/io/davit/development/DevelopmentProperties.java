@@ -5,12 +5,13 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 
 /**
- * How an application runs while its operators are developed.
+ * Configuration properties for running operators in development.
  *
- * @param enabled Whether the application gets an API server of its own. By default if no cluster is named and there is no ~/.kube/config; if
- *     true, also beside ~/.kube/config.
- * @param port Port of that server. 0 picks a free one.
- * @param directory Where that server's kubeconfig and certificates are kept. By default davit in the project's build directory.
+ * @param enabled Whether to start an embedded API server. By default, it starts if no cluster is configured and
+ *     ~/.kube/config does not exist. If true, ~/.kube/config is ignored.
+ * @param port Port of the embedded API server. 0 picks a free port.
+ * @param directory Directory for the embedded API server's kubeconfig and certificates. Defaults to davit in the
+ *     project's build directory.
  */
 @ConfigurationProperties("davit.development")
 record DevelopmentProperties(

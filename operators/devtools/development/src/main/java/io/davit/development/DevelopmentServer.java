@@ -20,10 +20,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * An API server inside the application's JVM, with the controllers of a control plane.
+ * An API server and controllers embedded in the application's JVM.
  *
- * <p>It ends with the application, unless that is only reloaded: a live reload makes the application's classes and beans anew, but not the
- * classes of libraries. So what is static here stays, and with it the server and its objects.
+ * <p>It stops with the application, but survives a live reload: a reload replaces the application's classes and beans,
+ * not library classes, so the static state here, including the server and its objects, is kept.
  */
 final class DevelopmentServer {
 
@@ -41,7 +41,7 @@ final class DevelopmentServer {
 
     private DevelopmentServer(Path directory, int port) {
         this.directory = directory;
-        // Kept for the next run: a new key for the kubeconfig takes longer to make than all the rest.
+        // Persisted for the next run, because generating the kubeconfig's key dominates startup time.
         Keyring keyring = Keyring.in(directory.resolve("pki"), HostNames.ofApiServer("10.0.0.1"), Clock.systemUTC());
         MemoryStore store = MemoryStore.create();
         this.server = DavitServer.start(
@@ -61,9 +61,9 @@ final class DevelopmentServer {
     }
 
     /**
-     * The server with this directory, started if it does not run yet.
+     * Returns the server for this directory, starting it if necessary.
      *
-     * @param reloaded whether live reloads are on, so that the end of the application may not be the end
+     * @param reloaded whether live reload is enabled, so that the server must survive the application context
      */
     static DevelopmentServer in(Path directory, int port, boolean reloaded) {
         synchronized (RUNNING) {
@@ -73,7 +73,7 @@ final class DevelopmentServer {
         }
     }
 
-    /** For machines that build and start everything at once. */
+    /** Returns a client configuration that tolerates a machine busy with building and starting. */
     Config config() {
         return new ConfigBuilder(Config.fromKubeconfig(kubeconfig.text()))
                 .withConnectionTimeout(PATIENCE)
@@ -81,7 +81,7 @@ final class DevelopmentServer {
                 .build();
     }
 
-    /** How kubectl reaches the server, when it was not told before. */
+    /** Logs, once, how to connect with kubectl. */
     synchronized void announce() {
         if (!announced) {
             announced = true;
@@ -107,7 +107,10 @@ final class DevelopmentServer {
         return directory.resolve("kubeconfig");
     }
 
-    /** Threads remember the class loader of who started them, which must not be the one that a reload replaces. */
+    /**
+     * Starts the server under the library class loader, because threads inherit the context class loader, which a
+     * reload replaces.
+     */
     private static DevelopmentServer start(Path directory, int port) {
         Thread current = Thread.currentThread();
         ClassLoader reloaded = current.getContextClassLoader();

@@ -15,12 +15,15 @@ import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 import org.springframework.util.StringUtils;
 
-/** The application is being developed, and nobody named a cluster for it. */
+/** Matches if the application runs in development and no cluster is configured. */
 final class OnNoNamedCluster extends SpringBootCondition {
 
     private static final String CLUSTERS = "davit.operator.clusters";
 
-    /** Of the operators and of the client; the lower-case ones stand for environment variables too. */
+    /**
+     * The operator and client properties that configure a cluster. The lower-case ones also match environment
+     * variables.
+     */
     private static final List<String> NAMES = List.of(
             "davit.operator.kubeconfig",
             "davit.operator.context",
@@ -60,7 +63,7 @@ final class OnNoNamedCluster extends SpringBootCondition {
         return Optional.of(Config.KUBERNETES_SERVICE_ACCOUNT_TOKEN_PATH).filter(file -> Files.exists(Path.of(file)));
     }
 
-    /** Who says that he wants an own server gets it also where kubectl has a cluster. */
+    /** Returns kubectl's default kubeconfig if it exists, unless the embedded server is explicitly enabled. */
     private static Optional<String> kubectlsOwn(Environment environment) {
         Path file = Path.of(environment.getProperty("user.home", ""), ".kube", "config");
         return environment.getProperty(DevelopmentProperties.ENABLED, Boolean.class, false) || !Files.exists(file)

@@ -1,4 +1,4 @@
-/** Development of operators: an API server inside the application, with the definitions of its custom resources. */
+/** Development support for operators: an embedded API server with the application's CRDs installed. */
 @NullMarked
 package io.davit.development;
 

@@ -30,7 +30,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The agent of this machine, as a controller for a client that is logged in as the node. */
+/** The kubelet of this machine. It runs as a controller whose client is authenticated as the node. */
 public final class ContainerNode implements Controller {
 
     private static final Logger LOG = LoggerFactory.getLogger(ContainerNode.class);
@@ -43,8 +43,8 @@ public final class ContainerNode implements Controller {
     private final Runnable ready;
 
     /**
-     * @param authorities that sign the API server's client certificate
-     * @param ready is run whenever the node has become ready
+     * @param authorities the CAs that sign the API server's client certificate
+     * @param ready called whenever the node becomes ready
      */
     public ContainerNode(NodeSettings settings, List<X509Certificate> authorities, Runnable ready) {
         this.settings = settings;
@@ -124,7 +124,7 @@ public final class ContainerNode implements Controller {
             return Next.after(unready > 0 && unready < QUICK_TRIES ? SOON : NodeReport.INTERVAL);
         }
 
-        /** Only a volume that is seen released loses its data, never one that is merely missing. */
+        /** Deletes the data of a released volume. A volume that is merely missing keeps its data. */
         private void reclaim(PersistentVolume volume) {
             Path directory = node.directory()
                     .persistentVolumes()

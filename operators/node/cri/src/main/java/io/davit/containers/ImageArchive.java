@@ -18,7 +18,7 @@ import java.util.zip.GZIPInputStream;
 /** Loads images from files. CRI has no call for that, so containerd's own {@code ctr} imports them. */
 public final class ImageArchive {
 
-    /** What ctr puts before the tag of an image whose archive has no full name for it. */
+    /** The repository name that ctr gives an image whose archive has only a tag. */
     private static final String UNNAMED = "unnamed.invalid/image";
 
     private final Path socket;
@@ -28,9 +28,11 @@ public final class ImageArchive {
     }
 
     /**
-     * @param file a tar of {@code docker save} or of an OCI layout, gzipped or not, or an OCI layout's directory
-     * @param name for the image, beside those in the file; empty for none
-     * @return the names that pods can use
+     * Imports the images of an archive.
+     *
+     * @param file a {@code docker save} or OCI layout tar file, optionally gzipped, or an OCI layout directory
+     * @param name an additional name for the image; empty for none
+     * @return the image names that pods can use
      */
     public List<String> load(Path file, String name) {
         if (!Files.exists(file)) {
@@ -73,7 +75,7 @@ public final class ImageArchive {
         }
     }
 
-    /** The runtime finds an image only under its fully qualified name. */
+    /** Tags the images with fully qualified names, which the runtime requires. */
     private List<String> named(Path file, List<String> own, List<String> unnamed, String name) {
         Map<String, String> sources = new LinkedHashMap<>();
         own.forEach(each -> sources.put(ImageName.qualified(each), each));

@@ -25,12 +25,16 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/** This machine as a node: whether it can be one, and how it stops being one. */
+/** Checks that this machine can run as a node, and resets it. */
 public final class NodeMachine {
 
     private NodeMachine() {}
 
-    /** @throws NodeException that names everything that is missing, in one line */
+    /**
+     * Runs the preflight checks.
+     *
+     * @throws NodeException listing every missing prerequisite in one line
+     */
     public static void check(Path socket) {
         if (!Host.isLinux()) {
             throw new NodeException("containers need Linux; this is " + System.getProperty("os.name"));
@@ -66,9 +70,9 @@ public final class NodeMachine {
     }
 
     /**
-     * Creates the node's directory, readable by root only, and keeps other agents out of it until the result is closed.
+     * Creates the node's directory, readable only by root, and locks it until the result is closed.
      *
-     * @throws NodeException if an agent runs there
+     * @throws NodeException if another agent is using the directory
      */
     public static Closeable lock(Path directory) {
         try {
@@ -86,10 +90,10 @@ public final class NodeMachine {
     }
 
     /**
-     * Removes all pods, mounts, rules and routes, and the node's files. Images stay.
+     * Removes all pods, mounts, packet filter rules, routes and node files. Images are kept.
      *
-     * @param volumes whether the data of PersistentVolumes go too
-     * @return the number of pods
+     * @param volumes whether to delete the data of PersistentVolumes too
+     * @return the number of pods removed
      */
     public static int reset(Path directory, Path socket, boolean volumes) {
         check(socket);

@@ -26,7 +26,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Decides which of the node's pods run: admits them, ends some early, and removes those that are gone. */
+/** Manages the node's pods: admits them, evicts them, and cleans up deleted ones. */
 final class NodePods {
 
     private static final Duration MAKING_ROOM = Duration.ofMillis(500);
@@ -39,7 +39,10 @@ final class NodePods {
     private final Admission admission;
     private final Agent agent;
 
-    /** Pods that are to be ended, by uid. That happens in their own reconciliation, so that nothing restarts them meanwhile. */
+    /**
+     * Pods to terminate, by UID. Each is terminated in its own reconciliation, so that nothing restarts it
+     * concurrently.
+     */
     private final Map<String, End> ending = new ConcurrentHashMap<>();
 
     NodePods(NodeContext node, CriRuntime runtime, Watched<Node> nodes) {
@@ -91,7 +94,7 @@ final class NodePods {
         return new Next(Stream.concat(next.after().stream(), left.stream()).min(Comparator.naturalOrder()));
     }
 
-    /** Evicts one pod, unless one is still ending. */
+    /** Evicts one pod, unless an eviction is still in progress. */
     void evict(Pressure.Crossed crossed, Usage usage) {
         if (!isEnding()) {
             crossed.shortage()

@@ -92,7 +92,7 @@ final class NodeReport {
     }
 
     /**
-     * A Node that somebody deletes is not registered again before the next start.
+     * Updates the Node. A deleted Node is not registered again until the agent restarts.
      *
      * @return why the node is not ready
      */
@@ -213,7 +213,7 @@ final class NodeReport {
         return new NodeCondition(null, null, message, reason, holds ? "True" : "False", type);
     }
 
-    /** The Lease is the heartbeat, so a condition that is as it was keeps its times. */
+    /** Keeps the timestamps of an unchanged condition, because the Lease is the heartbeat. */
     private static NodeCondition timed(NodeCondition wanted, List<NodeCondition> before, Instant now) {
         String time = now.truncatedTo(ChronoUnit.SECONDS).toString();
         Optional<NodeCondition> same = before.stream()

@@ -19,10 +19,10 @@ import java.util.Optional;
  */
 final class Pressure {
 
-    /** How long a condition outlasts its cause, so that it does not flap. */
+    /** How long a pressure condition stays set after the pressure ends, to prevent flapping. */
     private static final Duration TRANSITION = Duration.ofMinutes(5);
 
-    /** A threshold that is crossed. */
+    /** An eviction threshold that has been crossed. */
     record Crossed(Shortage shortage, String available) {}
 
     private final NodeSettings settings;
@@ -32,7 +32,7 @@ final class Pressure {
         this.settings = settings;
     }
 
-    /** Memory comes first. */
+    /** Returns the crossed threshold, if any. Memory takes precedence over disk. */
     Optional<Crossed> measure(Instant now) {
         File disk = settings.directory().toFile();
         Optional<Crossed> memory = measure(Thresholds.MEMORY, "memory", Host.availableMemory(), Host.memory(), now);

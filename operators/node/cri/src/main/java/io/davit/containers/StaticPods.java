@@ -36,7 +36,7 @@ final class StaticPods {
     private final Cluster cluster;
     private final Path directory;
 
-    /** The last complaint about each file, so that it is logged once. */
+    /** The last error for each file, so that it is logged only once. */
     private final Map<String, String> complaints = new HashMap<>();
 
     StaticPods(Cluster cluster, Path directory) {
@@ -44,7 +44,7 @@ final class StaticPods {
         this.directory = directory;
     }
 
-    /** A file that cannot be read leaves its pod as it is. */
+    /** Syncs the mirror pods with the manifests. An unreadable file leaves its pod unchanged. */
     void sync(Node node, List<Pod> here) throws IOException {
         Map<String, Pod> mirrors = new HashMap<>();
         here.stream()

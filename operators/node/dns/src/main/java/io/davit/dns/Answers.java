@@ -30,10 +30,12 @@ import org.xbill.DNS.TXTRecord;
 import org.xbill.DNS.TextParseException;
 import org.xbill.DNS.Type;
 
-/** Answers messages with what a cluster's names are. Names of the rest of the world are forwarded, or refused where there is no upstream server. */
+/**
+ * Responds to DNS queries for cluster names. Other names are forwarded, or get REFUSED if there is no upstream server.
+ */
 final class Answers {
 
-    /** In seconds, as kubeadm sets CoreDNS up. */
+    /** The TTL in seconds, as in kubeadm's CoreDNS configuration. */
     private static final long LIFE = 30;
 
     private static final int PAYLOAD = 1232;
@@ -52,7 +54,7 @@ final class Answers {
         this.names = names;
     }
 
-    /** Empty for what is no question, and gets no answer. */
+    /** Returns the response, or empty if the message is not a query. */
     Optional<Message> to(Message query, boolean ready) {
         Header header = query.getHeader();
         if (header.getFlag(Flags.QR)) {
@@ -103,17 +105,17 @@ final class Answers {
                 && !answer.records().isEmpty()
                 && answer.records().getLast() instanceof DnsRecord.Alias alias
                 && !alias.target().endsWith(ZONE)) {
-            // The resolvers of C libraries don't follow an alias themselves.
+            // C library resolvers do not follow a CNAME themselves.
             return forward(Record.newRecord(name(alias.target()), question.getType(), DClass.IN), response);
         }
         if (answer.records().isEmpty()) {
-            // It says for how long there is no such thing.
+            // The SOA record gives the negative caching TTL.
             zone().forEach(each -> response.addRecord(record(each), Section.AUTHORITY));
         }
         return answer.outcome() == DnsAnswer.Outcome.KNOWN ? Rcode.NOERROR : Rcode.NXDOMAIN;
     }
 
-    /** Whether an answer may have to wait for another server. */
+    /** Returns whether a response may block on an upstream server. */
     boolean forwards() {
         return !upstream.servers().isEmpty();
     }

@@ -14,8 +14,8 @@ import java.net.InetSocketAddress;
 import java.util.List;
 
 /**
- * A DNS server on loopback for the names of a cluster. It follows the cluster's Services, and changes nothing. It keeps its port until it is closed, also where
- * the controllers start anew.
+ * A cluster DNS server on loopback. It watches the cluster's Services and modifies nothing. It keeps its port until
+ * closed, even if the controllers restart.
  */
 public final class ClusterDns implements Controller, AutoCloseable {
 
@@ -31,9 +31,9 @@ public final class ClusterDns implements Controller, AutoCloseable {
     }
 
     /**
-     * Takes the port, over UDP and TCP. Clients wait until the cluster is known.
+     * Binds the port for UDP and TCP. Clients get no results until the cache has synced.
      *
-     * @param port 0 for a free one
+     * @param port 0 picks a free port
      */
     public static ClusterDns open(int port) throws IOException {
         NetworkState network = new NetworkState();
@@ -52,7 +52,7 @@ public final class ClusterDns implements Controller, AutoCloseable {
     @Override
     public Reconcile start(Cluster cluster) {
         LiveNetwork live = LiveNetwork.of(cluster, KINDS, network);
-        live.state(); // it follows the cluster only from this call on
+        live.state(); // this call starts the indexing
         server.answerWhen(live::isComplete);
         return key -> Next.change();
     }

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 import org.xbill.DNS.Message;
 import org.xbill.DNS.OPTRecord;
 
-/** Listens for questions on one port, over UDP and TCP. */
+/** Serves DNS on one port, over UDP and TCP. */
 final class DnsServer implements AutoCloseable {
 
     private static final Logger LOG = System.getLogger(DnsServer.class.getName());
@@ -47,7 +47,9 @@ final class DnsServer implements AutoCloseable {
         this.answers = answers;
     }
 
-    /** @param port 0 for one that is free for both protocols */
+    /**
+     * @param port 0 picks a port that is free for both protocols
+     */
     static DnsServer open(int port, Answers answers) throws IOException {
         return open(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), answers);
     }
@@ -75,7 +77,7 @@ final class DnsServer implements AutoCloseable {
         return (InetSocketAddress) connections.getLocalSocketAddress();
     }
 
-    /** Until this holds for the first time, clients are told to ask again. */
+    /** Sets the readiness check. Until it first passes, clients get a temporary failure. */
     void answerWhen(BooleanSupplier known) {
         this.known = known;
     }
@@ -136,7 +138,7 @@ final class DnsServer implements AutoCloseable {
             } catch (IOException e) {
                 if (!connections.isClosed()) {
                     LOG.log(Level.DEBUG, "A connection was not accepted", e);
-                    LockSupport.parkNanos(100_000_000); // there may be no file left for it
+                    LockSupport.parkNanos(100_000_000); // file descriptors may be exhausted
                 }
             }
         }
@@ -167,7 +169,10 @@ final class DnsServer implements AutoCloseable {
         }
     }
 
-    /** Null if the bytes are no question. Over UDP an answer that is too long is cut, and the client asks again over TCP. */
+    /**
+     * Returns the response, or null if the bytes are not a query. An oversized UDP response is truncated, so that the
+     * client retries over TCP.
+     */
     private byte @Nullable [] answer(byte[] question, boolean connected) {
         try {
             Message query = new Message(question);

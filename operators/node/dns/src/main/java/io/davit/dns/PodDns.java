@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
 
-/** The DNS server that the pods of a node ask. It answers for the cluster's names and forwards all others. */
+/** The DNS server for a node's pods. It resolves cluster names and forwards all others. */
 public final class PodDns implements AutoCloseable {
 
     private final DnsServer server;
@@ -19,7 +19,7 @@ public final class PodDns implements AutoCloseable {
      * Listens over UDP and TCP.
      *
      * @param network a complete and current view of the cluster
-     * @param upstream without any, other names are refused
+     * @param upstream the upstream servers; without any, other names get REFUSED
      */
     public static PodDns open(InetSocketAddress address, NetworkState network, List<InetSocketAddress> upstream)
             throws IOException {

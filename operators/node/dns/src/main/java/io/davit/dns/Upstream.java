@@ -10,14 +10,14 @@ import org.xbill.DNS.Rcode;
 import org.xbill.DNS.Record;
 import org.xbill.DNS.SimpleResolver;
 
-/** The name servers that are asked for names outside the cluster, in order. */
+/** The upstream name servers for names outside the cluster, in order. */
 record Upstream(List<InetSocketAddress> servers) {
 
     static final Upstream NONE = new Upstream(List.of());
 
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
-    /** The first usable response; empty if no server gave one. */
+    /** Returns the first usable response, or empty if no server gave one. */
     Optional<Message> ask(Record question) {
         for (InetSocketAddress server : servers) {
             SimpleResolver resolver = new SimpleResolver(server);

@@ -1,4 +1,4 @@
-/** Answers for a cluster's names on this machine. */
+/** The cluster DNS server. */
 @NullMarked
 package io.davit.dns;
 

@@ -7,7 +7,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Gives pods their addresses. Those that they had before this process started stay theirs. */
+/** Allocates pod IPs. Pods keep the addresses that they had before this process started. */
 final class AddressBook {
 
     private final Map<String, Machine> machines;

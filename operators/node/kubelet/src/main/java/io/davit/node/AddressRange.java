@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The addresses of one simulated node: its own, and one for each of its pods.
+ * The addresses of one simulated node: its own and one for each pod.
  *
- * <p>They are from the block for tests of networks, which nobody routes: whoever calls such an address reaches nothing by mistake.
+ * <p>They come from the unrouted benchmarking block, so a connection to one cannot reach a real host by accident.
  *
  * @see <a href="https://www.rfc-editor.org/rfc/rfc2544">RFC 2544</a>
  */
@@ -18,10 +18,10 @@ final class AddressRange {
     private static final int BLOCK = (198 << 24) + (18 << 16);
     private static final int ALL = 1 << 17;
 
-    /** Enough for the 110 pods that a node usually has room for. */
+    /** Enough for the default limit of 110 pods per node. */
     private static final int LEAST = 128;
 
-    /** Those that no pod gets: the first, the last, and that of the node. */
+    /** The number of reserved addresses: the first, the last and the node's. */
     private static final int OTHERS = 3;
 
     static final int MOST = ALL / LEAST;
@@ -30,10 +30,10 @@ final class AddressRange {
     private final int size;
     private final Map<String, String> byPod = new HashMap<>();
 
-    /** Of all ranges: a pod may have kept an address from when its node had another range. */
+    /** Shared by all ranges, because a pod may keep an address from its node's previous range. */
     private final Map<String, String> byAddress;
 
-    /** Where the search for a free address begins, counted from the first one for pods. */
+    /** The offset, from the first pod address, at which the search for a free address starts. */
     private int next;
 
     private AddressRange(int first, int size, Map<String, String> byAddress) {
@@ -43,9 +43,9 @@ final class AddressRange {
     }
 
     /**
-     * A range for each node, one after the other.
+     * Returns consecutive ranges, one per node.
      *
-     * @param pods for how many each node has room
+     * @param pods the pod capacity of each node
      */
     static List<AddressRange> of(List<Integer> pods) {
         Map<String, String> byAddress = new ConcurrentHashMap<>();
@@ -68,7 +68,7 @@ final class AddressRange {
         return ranges;
     }
 
-    /** Such as {@code 198.18.0.0/25}. */
+    /** Returns the CIDR, such as {@code 198.18.0.0/25}. */
     String block() {
         return text(first) + "/" + (Integer.numberOfLeadingZeros(size) + 1);
     }
@@ -77,7 +77,7 @@ final class AddressRange {
         return text(first + 1);
     }
 
-    /** The pod's address, the same as long as it lives. */
+    /** Returns the pod's address, which is stable for its lifetime. */
     synchronized String of(String uid) {
         return byPod.computeIfAbsent(uid, any -> {
             int usable = size - OTHERS;
@@ -93,7 +93,7 @@ final class AddressRange {
         });
     }
 
-    /** Takes note of an address that a pod already has. */
+    /** Reserves an address that a pod already has. */
     synchronized void keep(String uid, String address) {
         byPod.put(uid, address);
         byAddress.put(address, uid);

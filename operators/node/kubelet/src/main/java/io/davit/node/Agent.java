@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Looks after pods that have been given to a node here. */
+/** The kubelet's sync logic for the pods that are bound to a node of this process. */
 public final class Agent {
 
     private static final String JSON = "application/json";
@@ -38,18 +38,21 @@ public final class Agent {
         this.runtime = runtime;
     }
 
-    /** The agent of one node, for a client that is logged in as that node and a runtime that assigns pod addresses. */
+    /**
+     * Creates the agent of one node, for a client that is authenticated as that node and a runtime that assigns pod
+     * IPs.
+     */
     public static Agent ofNode(Cluster cluster, ContainerRuntime runtime) {
         NodeClients.NodeClient own = new NodeClients.NodeClient(cluster.api(), cluster.events());
         return new Agent(cluster, any -> own, runtime);
     }
 
-    /** Brings a pod to the state that its spec asks for, and reports its status. */
+    /** Syncs a pod to its spec and reports its status. */
     public Next attend(Pod pod, String nodeAddress) {
         return attend(pod, reported(pod, nodeAddress));
     }
 
-    /** Makes a pod fail whose containers have been stopped. */
+    /** Marks a pod as failed after its containers have been stopped. */
     public void end(Pod pod, String nodeAddress, End why) {
         end(pod, reported(pod, nodeAddress), why);
     }
@@ -69,14 +72,14 @@ public final class Agent {
                 .orElse(Next.change());
     }
 
-    /** Has a pod fail though it could go on. */
+    /** Terminates a pod early and marks it as failed. */
     void end(Pod pod, PodLife.Addresses addresses, End why) {
         String namespace = pod.getMetadata().getNamespace();
         Needs needs = new Needs(namespace, Sources.of(api(pod), namespace));
         report(pod, PodLife.end(pod, addresses, runtime, needs, cluster.now(), why));
     }
 
-    /** Has a pod fail before it began. */
+    /** Marks a pod that was not admitted as failed. */
     public Next reject(Pod pod, Rejection rejection) {
         PodStatus status = new PodStatusBuilder(pod.getStatus())
                 .withPhase("Failed")
@@ -99,17 +102,20 @@ public final class Agent {
             outcome.news()
                     .forEach(
                             each -> client(pod).events().record(pod, NAME, each.type(), each.reason(), each.message()));
-            if (outcome.over() && !changed) { // else its new status wakes the key once more
+            if (outcome.over() && !changed) { // otherwise the status update requeues the pod
                 delete(pod);
             }
         } catch (KubernetesClientException e) {
             if (e.getCode() != 404 && e.getCode() != 409) {
-                throw e; // else the pod has changed or is gone, which wakes its key
+                throw e; // otherwise the pod was modified or deleted, which requeues it
             }
         }
     }
 
-    /** The whole status, for the pod as it was looked at. No status here lacks a field that an earlier one had. */
+    /**
+     * Returns a patch with the full status, for the observed version of the pod. It never needs to remove a field,
+     * because a status never loses one.
+     */
     private static Map<String, Object> patch(Pod pod, PodStatus status) {
         ObjectMeta meta = pod.getMetadata();
         return Map.of(
@@ -119,7 +125,7 @@ public final class Agent {
                 status);
     }
 
-    /** Nothing of the pod runs any more: with this it is gone, unless a finalizer holds it. */
+    /** Deletes a pod whose containers have all stopped. It disappears unless it has finalizers. */
     private void delete(Pod pod) {
         ObjectMeta meta = pod.getMetadata();
         boolean asked = meta.getDeletionGracePeriodSeconds() != null && meta.getDeletionGracePeriodSeconds() == 0;

@@ -21,9 +21,11 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes one container from its last reported status to the one that it has now: starts it, sees it end, starts it again after a while.
+ * Computes a container's next status from its last reported one: starts it, observes its exit, and restarts it with
+ * backoff.
  *
- * @see <a href="https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/#container-restarts">How pods handle problems with containers</a>
+ * @see <a href="https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/#container-restarts">How pods handle
+ *     problems with containers</a>
  */
 final class ContainerLife {
 
@@ -49,7 +51,7 @@ final class ContainerLife {
         this.diary = diary;
     }
 
-    /** A container that has not begun. */
+    /** Returns the status of a container that has not started. */
     static ContainerStatus waiting(Container container, String reason) {
         return new ContainerStatusBuilder()
                 .withName(container.getName())
@@ -110,7 +112,7 @@ final class ContainerLife {
         }
     }
 
-    /** Asks a running container to end because its pod is deleted. */
+    /** Stops a running container of a deleted pod. */
     ContainerStatus stop(Container container, ContainerStatus status, Instant asked, Instant deadline) {
         if (status.getState().getRunning() == null) {
             return status;
@@ -167,7 +169,10 @@ final class ContainerLife {
         }
     }
 
-    /** Somebody may be about to create what a pod waits for: so the first tries come soon, each as late again as the last. */
+    /**
+     * Returns the next retry time. What the pod waits for may be created any moment, so the delay starts short and
+     * doubles.
+     */
     static Instant nextTry(Pod pod, Instant now, Duration longest) {
         Instant start = pod.getStatus() == null || pod.getStatus().getStartTime() == null
                 ? now
@@ -245,7 +250,7 @@ final class ContainerLife {
                 .build();
     }
 
-    /** How the container ended, if it is not running and did once. */
+    /** Returns the container's last termination, if it has run and is not running now. */
     private static Optional<ContainerStateTerminated> end(ContainerStatus status) {
         ContainerState state = status.getState();
         if (state.getRunning() != null) {
@@ -264,7 +269,7 @@ final class ContainerLife {
         return Instant.parse(end.getFinishedAt()).plus(pause(status, end));
     }
 
-    /** None before the first restart and after a long run. */
+    /** Returns the restart backoff, which is zero for the first restart and after a long run. */
     static Duration pause(ContainerStatus status, ContainerStateTerminated end) {
         Duration ran = Duration.between(Instant.parse(end.getStartedAt()), Instant.parse(end.getFinishedAt()));
         int restarts = status.getRestartCount();

@@ -9,50 +9,50 @@ import io.fabric8.kubernetes.api.model.Probe;
 import java.time.Instant;
 import java.util.Optional;
 
-/** Runs the containers of a node. The agent says which and when; the last reported status of a container is all that it remembers. */
+/** Runs a node's containers on behalf of the agent, whose only state is each container's last reported status. */
 public interface ContainerRuntime {
 
-    /** What people ask of its containers, in one cluster. */
+    /** Returns access to the logs, exec and ports of the containers in one cluster. */
     PodAccess access(Surroundings around);
 
-    /** Name and version, such as {@code containerd://2.1.0}. */
+    /** Returns the name and version, such as {@code containerd://2.1.0}. */
     String version();
 
-    /** Whether it records the Events about pulls, starts and stops itself, when they happen. */
+    /** Returns whether the runtime records the Events for pulls, starts and stops itself. */
     default boolean recordsEvents() {
         return false;
     }
 
     /**
-     * Makes sure that the pod has its volumes and its sandbox.
+     * Ensures that the pod's volumes and sandbox exist.
      *
-     * @param proposed the pod's address if the runtime assigns none
+     * @param proposed the pod IP to use if the runtime assigns none
      */
     default Sandbox sandbox(Pod pod, String proposed) {
         return new Prepared(proposed);
     }
 
-    /** Whether a container ran in the pod's current sandbox. Init containers run again in a new one. */
+    /** Returns whether a container ran in the pod's current sandbox. Init containers run again in a new one. */
     default boolean isInSandbox(Pod pod, ContainerStatus reported) {
         return true;
     }
 
     /**
-     * Starts a container for the first time, or again. A start whose status was never reported is asked for again with the same attempt.
+     * Starts or restarts a container. A start whose status was never reported is repeated with the same attempt number.
      *
      * @param attempt the restart count that the container will have
      */
     Start start(Pod pod, Container container, int attempt, Instant now);
 
-    /** How a container is that was started. */
+    /** Returns the state of a started container. */
     State look(Pod pod, Container container, ContainerStatus reported, Instant now);
 
     /**
-     * Asks a container to end.
+     * Stops a container gracefully.
      *
      * @param asked when the pod's deletion began
-     * @param deadline when it is made to end
-     * @return how it ends, maybe later than now
+     * @param deadline when the container is killed
+     * @return its termination, whose time may be in the future
      */
     Ended stop(Pod pod, Container container, Instant asked, Instant deadline);
 
@@ -61,39 +61,41 @@ public interface ContainerRuntime {
 
     record Prepared(String address) implements Sandbox {}
 
-    /** @param reason of the Event, such as {@code FailedMount} */
+    /**
+     * @param reason the Event reason, such as {@code FailedMount}
+     */
     record Unprepared(String reason, String message) implements Sandbox {}
 
-    /** What became of an attempt to start a container. */
+    /** The result of an attempt to start a container. */
     sealed interface Start {}
 
     record Started(String id, String imageId, Instant at) implements Start {}
 
-    /** Not yet: something has to be fetched or made ready first. */
+    /** The container cannot start yet, for example because its image is being pulled. */
     record Preparing(Instant done) implements Start {}
 
     /** @param reason such as {@code ErrImagePull} */
     record Refused(String reason, String message) implements Start {}
 
-    /** How a container is. */
+    /** The state of a container. */
     sealed interface State {}
 
     /**
      * @param started whether its startup probe has passed
      * @param ready whether its readiness probe passes
-     * @param complaint what its readiness probe gets while it fails
-     * @param change when this may be different; empty if nothing is known
+     * @param complaint the failure message of its readiness probe
+     * @param change when the state may change next; empty if unknown
      */
     record Running(boolean started, boolean ready, Optional<String> complaint, Optional<Instant> change)
             implements State {}
 
     /**
-     * It runs, but has to be ended for what a probe has found.
+     * The container is running, but must be killed because a probe failed.
      *
      * @param name {@code Startup} or {@code Liveness}
-     * @param failures how often the probe has failed
-     * @param complaint what it got
-     * @param at when it failed for the last time
+     * @param failures the number of probe failures
+     * @param complaint the failure message
+     * @param at the time of the last failure
      */
     record Unhealthy(String name, Probe probe, int failures, String complaint, Instant at) implements State {}
 

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What there is to tell about a pod after one look at it, and when to look again. */
+/** Collects the results of one pod sync: the Events to record and the time of the next sync. */
 final class Diary {
 
     private final List<News> news = new ArrayList<>();

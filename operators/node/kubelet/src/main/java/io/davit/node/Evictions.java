@@ -16,13 +16,13 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
-/** Ends pods for the sake of their nodes, and for pods that are more important. */
+/** Evicts pods under node pressure, and preempts pods for critical ones. */
 final class Evictions {
 
-    /** A node waits for what may be free soon: things of its own at first, then those of the last pod. */
+    /** The wait before each eviction, for node-level reclaim or the previous eviction to free resources. */
     private static final Duration PAUSE = Duration.ofSeconds(10);
 
-    /** When a node has lacked something first, or has ended a pod last. */
+    /** By node, when the pressure began or the last pod was evicted. */
     private final Map<String, Instant> last = new ConcurrentHashMap<>();
 
     private final Watched<Pod> pods;
@@ -37,7 +37,7 @@ final class Evictions {
         this.usage = usage;
     }
 
-    /** Ends the next pod of a node that lacks something. */
+    /** Evicts the next pod of a node under pressure. */
     void relieve(Node node, Instant now) {
         String name = node.getMetadata().getName();
         Optional<Shortage> shortage = Trouble.of(node).shortage(node);
@@ -53,10 +53,10 @@ final class Evictions {
     }
 
     /**
-     * Makes room for a pod that its node has refused.
+     * Preempts pods for a pod that its node did not admit.
      *
-     * @param missing what the node lacks for it, by resource
-     * @return whether there will be room
+     * @param missing the shortfall by resource
+     * @return whether enough resources will be freed
      */
     boolean makeRoom(Pod refused, Map<String, Long> missing) {
         if (!Critical.is(refused) || missing.isEmpty()) {
@@ -72,7 +72,7 @@ final class Evictions {
         agent.end(pod, addresses.of(pod), why);
     }
 
-    /** Those that take room, and can be ended. */
+    /** Returns the node's active pods that can be evicted. */
     private List<Pod> running(String node) {
         return pods.all().stream()
                 .filter(pod -> node.equals(pod.getSpec().getNodeName())

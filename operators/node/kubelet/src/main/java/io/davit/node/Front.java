@@ -30,10 +30,10 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Where the API server reaches the nodes of this process: all at one port of this machine, each under a name of its own.
+ * The kubelet endpoint that all nodes of this process share: one local port, with a distinct host name per node.
  *
- * @param fingerprint of the certificate that they show there
- * @param access to their containers
+ * @param fingerprint the fingerprint of the serving certificate
+ * @param access access to the nodes' containers
  */
 record Front(int port, String fingerprint, PodAccess access) {
 
@@ -86,7 +86,7 @@ record Front(int port, String fingerprint, PodAccess access) {
         }
     }
 
-    /** Whoever certifies the API server also certifies its clients, as in other clusters. */
+    /** Returns the client CAs. As in other clusters, the API server's CA also signs its clients' certificates. */
     private static List<X509Certificate> authorities(Config config) {
         try (InputStream in = CertUtils.getInputStreamFromDataOrFile(config.getCaCertData(), config.getCaCertFile())) {
             return in == null ? List.of() : Pem.certificates(in.readAllBytes());
@@ -109,7 +109,7 @@ record Front(int port, String fingerprint, PodAccess access) {
                 && endpoints.getKubeletEndpoint().getPort() == port;
     }
 
-    /** Has the node tell where it answers. */
+    /** Returns the Node with this endpoint advertised. */
     Node in(Node node) {
         List<NodeAddress> others = node.getStatus().getAddresses().stream()
                 .filter(address -> !address.getType().equals(NAMED))

@@ -22,7 +22,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Registers nodes, and says that they are alive: every ten seconds, or less often where there are many.
+ * Registers nodes and sends their heartbeats: every ten seconds, or less often if there are many nodes.
  *
  * @see <a href="https://kubernetes.io/docs/concepts/architecture/nodes/#node-heartbeats">Node heartbeats</a>
  */
@@ -32,7 +32,7 @@ final class Heartbeat {
     private static final String MANAGER = "?fieldManager=kubelet";
     private static final Duration USUAL = Duration.ofSeconds(10);
 
-    /** A thousand nodes would otherwise keep a processor busy with nothing else. */
+    /** Scales the interval with the number of nodes; a thousand would otherwise occupy a CPU core. */
     private static final Duration PER_NODE = Duration.ofMillis(100);
 
     private final Cluster cluster;
@@ -43,7 +43,9 @@ final class Heartbeat {
     private final Duration interval;
     private final Set<String> registered = ConcurrentHashMap.newKeySet();
 
-    /** @param count of the nodes here */
+    /**
+     * @param count the number of nodes in this process
+     */
     Heartbeat(
             Cluster cluster,
             NodeClients clients,
@@ -60,7 +62,7 @@ final class Heartbeat {
         this.interval = slow.compareTo(USUAL) > 0 ? slow : USUAL;
     }
 
-    /** A node that somebody deletes is not registered again before the next start. */
+    /** Sends a heartbeat. A deleted Node is not registered again until the process restarts. */
     Next beat(Machine machine) {
         Node present = nodes.get(new Key(null, machine.name())).orElse(null);
         if (present != null && Trouble.of(present) == Trouble.KUBELET) {
@@ -77,7 +79,7 @@ final class Heartbeat {
         return Next.after(interval);
     }
 
-    /** The node has not joined, or has left: it registers when it comes. */
+    /** Forgets a node that is not in the cluster, so that it registers when it joins. */
     void forget(Machine machine) {
         registered.remove(machine.name());
     }
@@ -98,7 +100,9 @@ final class Heartbeat {
         }
     }
 
-    /** The description may have changed since the last start. What others have added stays. */
+    /**
+     * Applies the node's manifest, which may have changed since the last start. Additions by other clients are kept.
+     */
     private Node describe(Machine machine, Node present) {
         if (!machine.isDescribed()) {
             return present;
@@ -135,7 +139,7 @@ final class Heartbeat {
         return isWell(node) && front.isIn(node);
     }
 
-    /** Whether its conditions say how it is; others may have added some. */
+    /** Returns whether the node's own conditions are up to date, ignoring those that other clients added. */
     private boolean isWell(Node node) {
         return statuses(node.getStatus().getConditions()).containsAll(statuses(conditions(node)));
     }

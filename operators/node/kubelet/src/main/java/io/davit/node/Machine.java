@@ -13,9 +13,9 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
- * A node as it registers itself.
+ * The definition from which a simulated node registers itself.
  *
- * @param manifest its name and whatever somebody wants of it; all else is as usual
+ * @param manifest the node's name and overrides; all other fields get defaults
  */
 record Machine(Node manifest, AddressRange addresses) {
 
@@ -42,7 +42,7 @@ record Machine(Node manifest, AddressRange addresses) {
                 .toList();
     }
 
-    /** For how many pods there is room. */
+    /** Returns the node's pod capacity. */
     private static int room(Node manifest) {
         Quantity pods = manifest.getStatus().getCapacity().getOrDefault(PODS, ROOM);
         return pods.getNumericalAmount()
@@ -54,13 +54,13 @@ record Machine(Node manifest, AddressRange addresses) {
         return manifest.getMetadata().getName();
     }
 
-    /** Whether an administrator has described it. A node may not give itself every label. */
+    /** Returns whether an administrator supplied the manifest. A node may not set every label on itself. */
     boolean isDescribed() {
         return !manifest.getMetadata().getLabels().isEmpty()
                 || !manifest.getSpec().getTaints().isEmpty();
     }
 
-    /** The labels that it registers with. The host name is always its own name. */
+    /** Returns the labels to register with. The host name label is always the node's name. */
     Map<String, String> labels() {
         Map<String, String> wanted = manifest.getMetadata().getLabels();
         String system = wanted.getOrDefault(SYSTEM, "linux");
@@ -73,7 +73,7 @@ record Machine(Node manifest, AddressRange addresses) {
         return labels;
     }
 
-    /** The node with the sizes and features that are wanted of it. */
+    /** Returns the node with the capacity and features of its manifest. */
     Node sized(Node node) {
         Map<String, Quantity> sizes = manifest.getStatus().getCapacity();
         return new NodeBuilder(node)
@@ -86,7 +86,11 @@ record Machine(Node manifest, AddressRange addresses) {
                 .build();
     }
 
-    /** @param version of the agent, which is that of the API server */
+    /**
+     * Returns the Node to register.
+     *
+     * @param version the kubelet version, which equals the API server's
+     */
     Node register(String version, ContainerRuntime runtime, Instant now) {
         Map<String, String> labels = labels();
         return sized(new NodeBuilder(manifest)
@@ -119,7 +123,7 @@ record Machine(Node manifest, AddressRange addresses) {
                 .build());
     }
 
-    /** Of a node that is well; {@code Ready} stays last. */
+    /** Returns the conditions of a healthy node, with {@code Ready} last. */
     static List<NodeCondition> conditions(Instant now) {
         return List.of(
                 condition(

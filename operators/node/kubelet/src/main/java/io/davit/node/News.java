@@ -2,7 +2,7 @@ package io.davit.node;
 
 import io.davit.operator.runtime.event.EventRecorder;
 
-/** What an Event says about a pod. */
+/** An Event to record for a pod. */
 record News(EventRecorder.Type type, String reason, String message) {
 
     static News normal(String reason, String message) {

@@ -10,13 +10,13 @@ import java.util.TreeMap;
 import java.util.UUID;
 
 /**
- * As whom nodes come to the API server: each is {@code system:node:NAME} in the group {@code system:nodes}.
+ * The identities of nodes at the API server: each is {@code system:node:NAME} in the group {@code system:nodes}.
  *
  * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/node/">Node authorization</a>
  */
 public final class NodeAccounts {
 
-    /** What all nodes are together. */
+    /** The group of all nodes. */
     public static final String GROUP = "system:nodes";
 
     private final Map<String, String> tokens;
@@ -25,14 +25,14 @@ public final class NodeAccounts {
         this.tokens = tokens;
     }
 
-    /** Each node has a token of its own, which lasts as long as the process. */
+    /** Gives each node its own token, valid for the life of the process. */
     static NodeAccounts withTokens(List<String> nodes) {
         Map<String, String> tokens = new TreeMap<>();
         nodes.forEach(node -> tokens.put(node, UUID.randomUUID().toString()));
         return new NodeAccounts(tokens);
     }
 
-    /** The agents' client may act as anybody, and acts as each node. */
+    /** Impersonates each node with the agents' client. */
     static NodeAccounts impersonated() {
         return new NodeAccounts(Map.of());
     }
@@ -41,12 +41,12 @@ public final class NodeAccounts {
         return "system:node:" + node;
     }
 
-    /** The tokens by the names of nodes; none where nodes are impersonated. */
+    /** Returns the tokens by node name; empty if nodes are impersonated. */
     public Map<String, String> tokens() {
         return Map.copyOf(tokens);
     }
 
-    /** Has requests come from the node. */
+    /** Returns an interceptor that authenticates requests as the node. */
     Interceptor of(String node) {
         String token = tokens.get(node);
         return new Interceptor() {

@@ -8,7 +8,7 @@ import io.fabric8.kubernetes.client.utils.TokenRefreshInterceptor;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The connections of nodes to the API server. Each has only the rights of its node. */
+/** The nodes' API clients, each with only its node's permissions. */
 final class NodeClients {
 
     private final Cluster cluster;
@@ -27,7 +27,7 @@ final class NodeClients {
     }
 
     private NodeClient connect(String node) {
-        // An account with tokens replaces the client's own token; one that is impersonated comes beside it.
+        // A node token replaces the client's own token; impersonation is added to it.
         String name = accounts.tokens().isEmpty() ? "impersonation" : TokenRefreshInterceptor.NAME;
         ApiClient api = cluster.api().through(ClientVariant.of(cluster.client(), name, accounts.of(node)));
         return new NodeClient(api, cluster.events().through(api));

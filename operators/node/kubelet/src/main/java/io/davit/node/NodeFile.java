@@ -29,10 +29,12 @@ import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import tools.jackson.databind.JsonNode;
 
-/** Reads which nodes to simulate: {@code v1} Nodes, one or many, as {@code kubectl get nodes -o yaml} prints them. */
+/** Parses the nodes to simulate: one or more {@code v1} Nodes, as {@code kubectl get nodes -o yaml} prints them. */
 final class NodeFile {
 
-    /** Makes so many nodes of one manifest, numbered from 1; with a range such as {@code 1-5} as many as pods need. */
+    /**
+     * Expands a manifest into this many nodes, numbered from 1. A range such as {@code 1-5} defines an autoscaled pool.
+     */
     private static final String COUNT = "simulated.davit.io/count";
 
     private static final Pattern NUMBERS = Pattern.compile("([0-9]{1,5})(?:-([0-9]{1,5}))?");
@@ -46,7 +48,9 @@ final class NodeFile {
 
     private NodeFile() {}
 
-    /** @throws IllegalArgumentException that tells of all mistakes at once */
+    /**
+     * @throws IllegalArgumentException listing all errors
+     */
     static List<Node> read(String text) {
         NodeFile file = new NodeFile();
         file.readAll(documents(text));
@@ -63,7 +67,7 @@ final class NodeFile {
         List<JsonNode> documents = new ArrayList<>();
         try {
             for (Object document : new Load(LoadSettings.builder()
-                            .setCodePointLimit(Integer.MAX_VALUE) // the nodes of a large cluster are many megabytes
+                            .setCodePointLimit(Integer.MAX_VALUE) // a large cluster's nodes take many megabytes
                             .build())
                     .loadAllFromString(text)) {
                 if (document != null) {
@@ -142,7 +146,7 @@ final class NodeFile {
 
     private record Count(int least, int most) {
 
-        /** Of a node that is alone and has no number. */
+        /** The count of a single, unnumbered node. */
         static final Count ALONE = new Count(0, 0);
 
         boolean isPool() {
@@ -206,7 +210,7 @@ final class NodeFile {
         return read;
     }
 
-    /** What a cluster says of a node, and a simulated one says anew. */
+    /** Ignores the fields that a cluster populates and a simulated node reports itself, then rejects unknown fields. */
     private static void endWithoutNews(Section metadata, Section spec, Section status) {
         ignore(metadata, "creationTimestamp", "generation", "managedFields", "resourceVersion", "selfLink", "uid");
         ignore(metadata, "finalizers", "ownerReferences");

@@ -8,14 +8,15 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Nodes that are alike but for their names. Some are always there, the others join when somebody {@linkplain Nodes#join asks for them}.
+ * A pool of nodes that differ only in name. A minimum number always exist; the others {@linkplain Nodes#join join} on
+ * demand.
  *
- * @param least how many are always there
- * @param nodes all that there can be, as they register
+ * @param least the minimum size
+ * @param nodes every node that the pool can have, as it registers
  */
 public record NodePool(String name, int least, List<Node> nodes) {
 
-    /** On a node's manifest: the name of its pool, and whether the node waits to be asked for. */
+    /** Manifest annotations: the node's pool, and whether it joins only on demand. */
     private static final String POOL = "simulated.davit.io/pool";
 
     private static final String SPARE = "simulated.davit.io/spare";
@@ -24,7 +25,7 @@ public record NodePool(String name, int least, List<Node> nodes) {
         nodes = List.copyOf(nodes);
     }
 
-    /** The manifest as that of a member of a pool. */
+    /** Returns the manifest marked as a pool member. */
     static Node member(Node manifest, String pool, boolean spare) {
         return new NodeBuilder(manifest)
                 .editMetadata()
@@ -38,7 +39,7 @@ public record NodePool(String name, int least, List<Node> nodes) {
         return "true".equals(annotation(node, SPARE));
     }
 
-    /** The pools that these nodes are in, in their order. */
+    /** Returns the pools of these nodes, in order. */
     static List<NodePool> of(List<Node> nodes) {
         return nodes.stream()
                 .filter(node -> !annotation(node, POOL).isEmpty())

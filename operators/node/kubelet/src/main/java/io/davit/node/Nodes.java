@@ -19,26 +19,26 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
-/** The agents of some nodes in one process. */
+/** Runs the kubelets of several nodes in one process. */
 public final class Nodes implements Controller {
 
-    /** As many as there are addresses for. */
+    /** The maximum number of nodes, limited by the address range. */
     public static final int MOST = AddressRange.MOST;
 
-    /** How long a node may take to notice that it is asked for, or well again. */
+    /** The maximum delay until a node notices that it should join or has recovered. */
     private static final Duration JOINING = Duration.ofSeconds(5);
 
-    /** How long a node may take to see that pods have ended. */
+    /** The maximum delay until a node notices that preempted pods have terminated. */
     private static final Duration MAKING_ROOM = Duration.ofMillis(500);
 
     private final List<Machine> all;
     private final ContainerRuntime runtime;
     private final NodeAccounts accounts;
 
-    /** Those that have not joined. */
+    /** The nodes that have not joined. */
     private final Set<String> waiting = ConcurrentHashMap.newKeySet();
 
-    /** Those that have been asked for since their last heartbeat. */
+    /** The nodes that were requested to join since their last heartbeat. */
     private final Set<String> joining = ConcurrentHashMap.newKeySet();
 
     private Nodes(List<Machine> all, ContainerRuntime runtime, NodeAccounts accounts) {
@@ -50,7 +50,7 @@ public final class Nodes implements Controller {
                 .forEach(machine -> waiting.add(machine.name()));
     }
 
-    /** Manifests of {@code node1}, {@code node2} and so on, which are as usual in all else. */
+    /** Returns default manifests for {@code node1}, {@code node2} and so on. */
     public static List<Node> alike(int count) {
         return IntStream.rangeClosed(1, count)
                 .mapToObj(number -> new NodeBuilder()
@@ -66,23 +66,23 @@ public final class Nodes implements Controller {
     }
 
     /**
-     * Reads manifests of nodes.
+     * Parses Node manifests.
      *
-     * @param text in YAML or JSON, as {@code kubectl get nodes -o yaml} prints it
-     * @throws IllegalArgumentException that tells of all mistakes
+     * @param text YAML or JSON, as {@code kubectl get nodes -o yaml} prints it
+     * @throws IllegalArgumentException listing all errors
      */
     public static List<Node> read(String text) {
         List<Node> manifests = NodeFile.read(text);
-        Machine.of(manifests); // there must be addresses for them
+        Machine.of(manifests); // checks that there are enough addresses
         return manifests;
     }
 
-    /** For a client that may impersonate others, as an administrator's may. */
+    /** Creates nodes for a client that may impersonate them, such as an administrator's. */
     public static Nodes impersonated(List<Node> manifests, ContainerRuntime runtime) {
         return new Nodes(Machine.of(manifests), runtime, NodeAccounts.impersonated());
     }
 
-    /** Nodes that come with {@linkplain #accounts() tokens} of their own. */
+    /** Creates nodes that authenticate with their own {@linkplain #accounts() tokens}. */
     public static Nodes withTokens(List<Node> manifests, ContainerRuntime runtime) {
         List<Machine> all = Machine.of(manifests);
         return new Nodes(
@@ -91,20 +91,20 @@ public final class Nodes implements Controller {
                 NodeAccounts.withTokens(all.stream().map(Machine::name).toList()));
     }
 
-    /** The pools that have spare nodes. */
+    /** Returns the pools that have spare nodes. */
     public List<NodePool> pools() {
         return NodePool.of(all.stream()
                 .map(machine -> machine.register("", runtime, Instant.EPOCH))
                 .toList());
     }
 
-    /** Has a node of a pool join the cluster, within seconds. */
+    /** Makes a pool's node join the cluster within seconds. */
     public void join(String node) {
         joining.add(node);
         waiting.remove(node);
     }
 
-    /** Takes note that a node of a pool has left: it may join again. */
+    /** Records that a pool's node has left, so that it can join again. */
     public void leave(String node) {
         waiting.add(node);
     }
@@ -117,7 +117,7 @@ public final class Nodes implements Controller {
         return accounts;
     }
 
-    /** Whether something is wrong with it, or was until now. */
+    /** Returns whether the node has a simulated fault, or had one until now. */
     private static boolean isTroubled(Node node) {
         return Trouble.of(node) != Trouble.NONE
                 || node.getStatus() != null

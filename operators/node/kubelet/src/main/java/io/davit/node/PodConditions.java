@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The conditions that a node's agent keeps of a pod, after those of others. */
+/** Computes the pod conditions that the kubelet owns. They are listed after those of other controllers. */
 final class PodConditions {
 
     private static final String READY = "Ready";
@@ -38,10 +38,14 @@ final class PodConditions {
         this.now = now;
     }
 
-    /** A reason why a condition does not hold. */
+    /** The reason why a condition is false. */
     private record Lack(String reason, @Nullable String message) {}
 
-    /** @param status the pod's containers and phase as they are now, with the conditions as they were */
+    /**
+     * Returns the pod's conditions.
+     *
+     * @param status the current containers and phase, with the previous conditions
+     */
     static List<PodCondition> of(Pod pod, PodStatus status, boolean initialized, Instant now) {
         PodConditions conditions = new PodConditions(pod, status.getConditions(), now);
         List<PodCondition> all = new ArrayList<>();
@@ -58,7 +62,7 @@ final class PodConditions {
         return all;
     }
 
-    /** Of a pod that its node has ended. */
+    /** Returns the conditions of a pod that its node terminated. */
     static List<PodCondition> disrupted(Pod pod, PodStatus status, String message, Instant now) {
         List<PodCondition> all = of(pod, status, true, now);
         all.removeIf(each -> each.getType().equals(DISRUPTED));

@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What becomes of a pod: the status that it has now, from the last reported one and from what the runtime tells of its containers.
+ * Computes a pod's next status from its last reported status and the runtime's container states.
  *
  * @see <a href="https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/">Pod lifecycle</a>
  */
@@ -51,7 +51,7 @@ final class PodLife {
         this.containers = new ContainerLife(addressed(pod, addresses), runtime, needs, now, diary);
     }
 
-    /** The pod with the address that it is about to get. */
+    /** Returns the pod with the address that it is about to get. */
     private static Pod addressed(Pod pod, Addresses addresses) {
         if (pod.getStatus() != null && addresses.pod().equals(pod.getStatus().getPodIP())) {
             return pod;
@@ -65,10 +65,10 @@ final class PodLife {
     }
 
     /**
-     * What there is to do about a pod.
+     * The result of a pod sync.
      *
-     * @param next when to look again, though nothing changed
-     * @param over whether the pod is deleted and nothing of it runs any more
+     * @param next when to sync again even if nothing changes
+     * @param over whether the pod is deleted and all its containers have stopped
      */
     record Outcome(PodStatus status, List<News> news, Optional<Instant> next, boolean over) {}
 
@@ -109,7 +109,7 @@ final class PodLife {
         return new Outcome(status, diary.news(), diary.next(), over);
     }
 
-    /** Ends a pod at once, as its node has decided. */
+    /** Terminates a pod immediately, on the node's initiative. */
     static Outcome end(Pod pod, Addresses addresses, ContainerRuntime runtime, Needs needs, Instant now, End why) {
         PodLife life = new PodLife(pod, addresses, runtime, needs, now);
         PodStatus reported = Objects.requireNonNullElseGet(pod.getStatus(), PodStatus::new);
@@ -130,7 +130,10 @@ final class PodLife {
         return new Outcome(status, life.diary.news(), Optional.empty(), false);
     }
 
-    /** It has no sandbox yet, and so no address; or it has lost its sandbox, and its containers with it. */
+    /**
+     * Returns the status of a pod without a sandbox: it has no address yet, or has lost its containers with the
+     * sandbox.
+     */
     private PodStatus waitForSandbox(PodStatus reported, Addresses addresses, List<News> lacks) {
         lacks.forEach(diary::tell);
         diary.lookAt(ContainerLife.nextTry(pod, now, LONGEST_PAUSE));
@@ -211,7 +214,7 @@ final class PodLife {
         return status;
     }
 
-    /** Sees a running container end, and starts none. */
+    /** Updates the status of a running container without starting any. */
     private ContainerStatus observe(Container container, ContainerStatus status) {
         return isRunning(status) ? containers.advance(container, status, NEVER) : status;
     }
@@ -222,7 +225,7 @@ final class PodLife {
                 .toList();
     }
 
-    /** Whether all main containers have ended and none will restart. */
+    /** Returns whether all app containers have terminated and none will restart. */
     private boolean isComplete(List<ContainerStatus> main) {
         String policy = spec.getRestartPolicy();
         return !main.isEmpty()
@@ -241,9 +244,10 @@ final class PodLife {
     }
 
     /**
-     * One after the other: an ordinary one has to succeed, a sidecar only to start, before the next begins.
+     * Runs the init containers in order. A regular one must succeed, and a sidecar must start, before the next one
+     * starts.
      *
-     * @param begun whether main containers have run in this sandbox: a sidecar that restarts then holds up nothing
+     * @param begun whether app containers have run in this sandbox, in which case a restarting sidecar blocks nothing
      */
     private List<ContainerStatus> initialize(List<ContainerStatus> reported, boolean begun) {
         List<ContainerStatus> statuses = new ArrayList<>();
@@ -312,7 +316,7 @@ final class PodLife {
         return main.stream().allMatch(status -> exit(status).orElse(1) == 0) ? "Succeeded" : "Failed";
     }
 
-    /** Stops what runs: the containers together, sidecars after them. */
+    /** Stops the app containers together, then the sidecars. */
     private PodStatus end(PodStatus reported) {
         Instant deadline = Instant.parse(pod.getMetadata().getDeletionTimestamp());
         Instant asked = deadline.minus(
@@ -336,7 +340,7 @@ final class PodLife {
         return status;
     }
 
-    /** Stops init containers, each when those after it have ended. */
+    /** Stops the init containers in reverse order, one at a time. */
     private List<ContainerStatus> stopInReverse(List<ContainerStatus> reported, Instant asked, Instant deadline) {
         List<ContainerStatus> statuses = new ArrayList<>();
         for (Container container : spec.getInitContainers().reversed()) {

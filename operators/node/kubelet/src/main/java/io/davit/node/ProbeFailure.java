@@ -6,7 +6,7 @@ import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.Locale;
 
-/** Ends a container whose startup or liveness probe has failed as often as it may. */
+/** Kills a container whose startup or liveness probe has reached its failure threshold. */
 record ProbeFailure(Pod pod, Container container, Unhealthy unhealthy) {
 
     private static final long USUAL_GRACE = 30;
@@ -14,7 +14,7 @@ record ProbeFailure(Pod pod, Container container, Unhealthy unhealthy) {
     /** Exit code after SIGTERM. */
     private static final int TERMINATED = 143;
 
-    /** A container that does what the signal says ends with the signal's number, and so is started again. */
+    /** Stops the container. One that exits on the signal gets the signal's exit code, and is therefore restarted. */
     Ended end(ContainerRuntime runtime) {
         Long own = unhealthy.probe().getTerminationGracePeriodSeconds();
         Long usual = pod.getSpec().getTerminationGracePeriodSeconds();
@@ -37,7 +37,7 @@ record ProbeFailure(Pod pod, Container container, Unhealthy unhealthy) {
                                 restarts.equals("Never") ? "" : ", will be restarted")));
     }
 
-    /** One failure of a probe. */
+    /** Returns the Event for one probe failure. */
     static News news(String probe, String complaint) {
         return News.warning("Unhealthy", probe + " probe failed: " + complaint);
     }

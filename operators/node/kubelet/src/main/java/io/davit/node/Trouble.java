@@ -10,11 +10,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/** What is wrong with a node, as its annotation {@code simulated.davit.io/trouble} says. */
+/** A simulated node fault, set by the annotation {@code simulated.davit.io/trouble}. */
 enum Trouble {
     NONE("", "", "", ""),
 
-    /** The agent is silent. */
+    /** The kubelet stops sending heartbeats. */
     KUBELET("", "", "", ""),
     NETWORK(
             "Ready",
@@ -40,7 +40,7 @@ enum Trouble {
         this.message = message;
     }
 
-    /** What the node has too little of, so that it ends pods. */
+    /** Returns the resource pressure that makes the node evict pods, if any. */
     Optional<Shortage> shortage(Node node) {
         return switch (this) {
             case MEMORY -> Optional.of(Shortage.ofMemory());
@@ -50,7 +50,7 @@ enum Trouble {
         };
     }
 
-    /** None where the annotation names nothing that is known. */
+    /** Returns the node's fault. An unknown annotation value means no fault. */
     static Trouble of(Node node) {
         String said = Objects.requireNonNullElse(node.getMetadata().getAnnotations(), Map.<String, String>of())
                 .getOrDefault(ANNOTATION, "")
@@ -61,7 +61,7 @@ enum Trouble {
                 .orElse(NONE);
     }
 
-    /** The conditions of a node that is well, with what is wrong. */
+    /** Applies the fault to the conditions of a healthy node. */
     List<NodeCondition> in(List<NodeCondition> well) {
         return well.stream()
                 .map(each -> each.getType().equals(condition)

@@ -1,4 +1,4 @@
-/** The agent of a node: runs the pods that are given to it, and tells the API server how they are. */
+/** The kubelet: runs the pods that are bound to a node and reports their status to the API server. */
 @NullMarked
 package io.davit.node;
 

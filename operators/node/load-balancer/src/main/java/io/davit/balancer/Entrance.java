@@ -16,7 +16,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Sends connections from outside of the cluster where its nodes would. */
+/** Routes external connections to endpoints, as the cluster's nodes would. */
 final class Entrance {
 
     private static final Logger LOG = LoggerFactory.getLogger(Entrance.class);
@@ -33,7 +33,7 @@ final class Entrance {
         this.pods = pods;
     }
 
-    /** Takes a connection to an address of a load balancer. */
+    /** Handles a connection to a load balancer address. */
     void toBalancer(SocketChannel client, InetSocketAddress address) {
         take(
                 client,
@@ -41,7 +41,7 @@ final class Entrance {
                         .way(from, address.getHostString() + ":" + address.getPort(), "", TCP));
     }
 
-    /** Takes a connection to a port that all nodes have. They share an address here, so a node that has an endpoint answers. */
+    /** Handles a connection to a node port. All nodes share one address here, so a node with an endpoint is chosen. */
     void toNodePort(SocketChannel client, int port) {
         take(client, from -> {
             NetworkState network = live.state();

@@ -32,7 +32,7 @@ public final class IngressController implements Controller {
     private final String address;
     private final boolean direct;
 
-    /** On loopback; it reaches pods by port forwarding. */
+    /** Creates a controller that listens on loopback and reaches pods by port forwarding. */
     public IngressController(LoopbackRange range) {
         this(range.ofIngresses(), false);
     }
@@ -42,7 +42,7 @@ public final class IngressController implements Controller {
         this.direct = direct;
     }
 
-    /** At the address of a node that runs real containers, from which pods' addresses are reachable. */
+    /** Returns a controller that listens on the address of a real node, from which pod IPs are reachable. */
     public static IngressController onNode(String address) {
         return new IngressController(address, true);
     }
@@ -54,7 +54,7 @@ public final class IngressController implements Controller {
 
     @Override
     public Reconcile start(Cluster cluster) {
-        // comes first: it has to know a new class before the Ingresses of that class are looked at again
+        // first, so that it sees a new IngressClass before the class's Ingresses are reconciled
         LiveNetwork live = LiveNetwork.of(cluster);
         Watched<Ingress> ingresses = cluster.watch(Ingress.class, Key::of);
         cluster.watchAll(

@@ -29,7 +29,7 @@ import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What the Ingresses of a cluster say of requests. */
+/** Routes requests according to the cluster's Ingresses. */
 final class IngressRoutes implements Routes {
 
     private static final Logger LOG = LoggerFactory.getLogger(IngressRoutes.class);
@@ -45,12 +45,12 @@ final class IngressRoutes implements Routes {
         this.pods = pods;
     }
 
-    /** Finds the address at which a port of a pod is reached. */
+    /** Resolves a pod's port to the address to connect to. */
     interface Doors {
         InetSocketAddress door(Way.Place place) throws IOException;
     }
 
-    /** At the pod's own address. */
+    /** Returns a resolver that connects directly to the pod IP. */
     static Doors direct(LiveNetwork live) {
         return place -> live.state().pod(place.pod()).stream()
                 .flatMap(pod -> Addresses.of(pod).stream())

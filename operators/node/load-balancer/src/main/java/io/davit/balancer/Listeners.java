@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The ports of this machine where Services wait for connections. */
+/** The local listening sockets of Services. */
 final class Listeners implements AutoCloseable {
 
     private static final long PAUSE = Duration.ofMillis(100).toNanos();
@@ -26,9 +26,9 @@ final class Listeners implements AutoCloseable {
     private final Map<Key, Map<InetSocketAddress, ServerSocketChannel>> open = new HashMap<>();
 
     /**
-     * Has exactly these ports open for a Service, or leaves all as it was.
+     * Opens exactly these ports for a Service, or changes nothing if one is unavailable.
      *
-     * @param wanted what takes the connections of each
+     * @param wanted the connection handler for each port
      */
     synchronized void set(Key service, Map<InetSocketAddress, Consumer<SocketChannel>> wanted) throws UnavailablePort {
         Map<InetSocketAddress, ServerSocketChannel> present = open.getOrDefault(service, Map.of());
@@ -54,7 +54,7 @@ final class Listeners implements AutoCloseable {
         }
     }
 
-    /** Closes the ports of a Service, and says whether it had any. */
+    /** Closes the ports of a Service and returns whether it had any. */
     synchronized boolean close(Key service) {
         Map<InetSocketAddress, ServerSocketChannel> closed = open.remove(service);
         if (closed != null) {
@@ -63,7 +63,7 @@ final class Listeners implements AutoCloseable {
         return closed != null;
     }
 
-    /** The addresses that other Services have. */
+    /** Returns the addresses that other Services use. */
     synchronized Set<String> addressesBeside(Key service) {
         return open.entrySet().stream()
                 .filter(each -> !each.getKey().equals(service))
@@ -97,7 +97,7 @@ final class Listeners implements AutoCloseable {
             } catch (IOException e) {
                 if (listening.isOpen()) {
                     LOG.debug("a connection was not accepted: {}", e.toString());
-                    LockSupport.parkNanos(PAUSE); // there may be no file left for it
+                    LockSupport.parkNanos(PAUSE); // file descriptors may be exhausted
                 }
             }
         }

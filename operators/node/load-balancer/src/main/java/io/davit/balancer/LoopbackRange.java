@@ -7,7 +7,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The loopback addresses that a cluster may use. The first one is for all Ingresses, each other one for a load balancer. */
+/**
+ * The loopback addresses that a cluster may use. The first serves all Ingresses, and each of the others one load
+ * balancer.
+ */
 public record LoopbackRange(Cidr block) {
 
     public static final String USUAL = "127.7.0.0/24";
@@ -15,7 +18,9 @@ public record LoopbackRange(Cidr block) {
     private static final int LONGEST = 29;
     private static final int SHORTEST = 8;
 
-    /** @throws IllegalArgumentException with what would do */
+    /**
+     * @throws IllegalArgumentException if the range is invalid
+     */
     public static LoopbackRange parse(String text) {
         @Nullable Cidr block = Cidr.strict(text);
         if (block == null

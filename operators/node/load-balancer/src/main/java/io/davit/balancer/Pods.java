@@ -25,7 +25,7 @@ final class Pods {
     private static final int CONNECTIONS = 1_000;
     private static final int PATIENCE = 10_000;
 
-    /** How long a pod may go on answering after its client has sent everything. */
+    /** How long a pod may keep responding after the client has finished sending. */
     private static final Duration LAST_WORDS = Duration.ofSeconds(1);
 
     private final KubernetesClient client;
@@ -35,7 +35,7 @@ final class Pods {
         this.client = client;
     }
 
-    /** Joins a connection to a port of a pod, until one of them ends. */
+    /** Relays a connection to a pod's port until either side closes. */
     void join(SocketChannel from, Place to) {
         if (!free.tryAcquire()) {
             LOG.warn("A connection to pod {} was refused: {} are open", to.pod(), CONNECTIONS);
@@ -49,7 +49,7 @@ final class Pods {
                 .portForward(to.port(), typed, from));
     }
 
-    /** What a client sends. When that ends, the way to the pod is closed, too: the library would leave it open. */
+    /** The client's input. At its end the port forward is closed too, because fabric8 would leave it open. */
     private final class Client implements ReadableByteChannel {
 
         private final SocketChannel socket;
@@ -93,7 +93,7 @@ final class Pods {
         }
     }
 
-    /** An address of loopback that leads to a port of a pod, for one connection. */
+    /** Returns a loopback address that forwards one connection to a pod's port. */
     InetSocketAddress door(Place to) throws IOException {
         ServerSocketChannel door = ServerSocketChannel.open();
         door.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 1);
@@ -108,7 +108,7 @@ final class Pods {
         return (InetSocketAddress) door.getLocalAddress();
     }
 
-    /** Ends a connection so that the client sees an error, not an empty answer. */
+    /** Resets a connection, so that the client sees an error instead of an empty response. */
     static void refuse(SocketChannel client) {
         try (client) {
             client.setOption(StandardSocketOptions.SO_LINGER, 0);

@@ -25,13 +25,15 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Gives Services of type LoadBalancer addresses on loopback, as a cloud would give public ones, and answers there and at node ports.
+ * Assigns loopback addresses to LoadBalancer Services, as a cloud provider assigns public ones, and serves them and
+ * node ports.
  *
- * @see <a href="https://kubernetes.io/docs/concepts/services-networking/service/#loadbalancer">Services of type LoadBalancer</a>
+ * @see <a href="https://kubernetes.io/docs/concepts/services-networking/service/#loadbalancer">Services of type
+ *     LoadBalancer</a>
  */
 public final class ServiceBalancer implements Controller {
 
-    /** Whom Events are from, and who manages the status, as with cloud providers. */
+    /** The Event source and field manager, as with cloud providers. */
     private static final String COMPONENT = "service-controller";
 
     private static final int TRIES = 16;
@@ -124,7 +126,7 @@ public final class ServiceBalancer implements Controller {
             }
         }
 
-        /** Listens on an address: the one that the Service has, if it can. */
+        /** Listens on an address, preferably the one that the Service already has. */
         private synchronized String open(Key key, Service service) throws UnavailablePort {
             UnavailablePort last = null;
             for (String address : candidates(key, service)) {
@@ -190,13 +192,13 @@ public final class ServiceBalancer implements Controller {
         }
     }
 
-    /** Whether it is for this controller: a load balancer class asks for another one. */
+    /** Returns whether this controller handles the Service. A {@code loadBalancerClass} selects a different one. */
     private static boolean isBalanced(Service service) {
         return "LoadBalancer".equals(service.getSpec().getType())
                 && service.getSpec().getLoadBalancerClass() == null;
     }
 
-    /** Only TCP can be handed on to a pod. */
+    /** Returns the Service's TCP ports; other protocols cannot be forwarded to a pod. */
     private static Stream<Frontend> frontends(Service service) {
         return Frontend.of(service).stream().filter(each -> each.protocol().equals("TCP"));
     }

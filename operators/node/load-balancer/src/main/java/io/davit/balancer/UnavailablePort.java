@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.net.BindException;
 import java.util.Locale;
 
-/** A port of this machine that cannot be listened on. Its message says what would help. */
+/** Thrown when a local port cannot be bound. The message suggests a fix. */
 final class UnavailablePort extends IOException {
 
     private static final long serialVersionUID = 1L;
@@ -40,7 +40,7 @@ final class UnavailablePort extends IOException {
                 failure);
     }
 
-    /** What the system said: Netty's own exceptions are around it. */
+    /** Unwraps the system error from Netty's exceptions. */
     private static Throwable cause(Throwable failure) {
         Throwable cause = failure;
         while (!(cause instanceof BindException) && cause.getCause() != null) {
@@ -49,7 +49,7 @@ final class UnavailablePort extends IOException {
         return cause;
     }
 
-    /** Whether it is only that somebody else listens there. */
+    /** Returns whether the cause is that the port is already in use. */
     boolean isUsed() {
         return used;
     }

@@ -1,4 +1,4 @@
-/** Lets programs on this machine reach what a cluster offers to the outside. */
+/** Exposes a cluster's LoadBalancer Services, node ports and Ingresses on this machine. */
 @NullMarked
 package io.davit.balancer;
 

@@ -19,7 +19,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What a connection meets at its endpoint: policies of both ends, and whether anything listens. */
+/** Checks a connection at its endpoint: the NetworkPolicies of both ends, and whether the port is listening. */
 final class Arrival {
 
     private final NetworkState network;
@@ -39,7 +39,7 @@ final class Arrival {
                 .orElseGet(() -> at(from, endpoint, endpoint.toString()));
     }
 
-    /** An endpoint that is no pod. */
+    /** Checks a connection to an endpoint that is not a pod. */
     private Way.Branch at(Peer from, Backend endpoint, String name) {
         Peer to = network.nodeAt(endpoint.address())
                 .map(Peer::of)
@@ -67,7 +67,7 @@ final class Arrival {
         return new Step(name, verdict.passes() ? Result.PASSES : Result.DROPS, verdict.toString());
     }
 
-    /** Whether one may talk to the other at all. */
+    /** Returns whether NetworkPolicies allow the connection. */
     boolean isOpen(Peer from, Backend endpoint) {
         return at(from, endpoint).steps().stream()
                 .limit(2)
@@ -105,7 +105,7 @@ final class Arrival {
                                                 .collect(joining(", "))));
     }
 
-    /** Why a pod answers nobody; null if it runs. */
+    /** Returns why a pod cannot respond, or null if it is running. */
     static @Nullable String trouble(Pod pod) {
         String phase = pod.getStatus() == null ? null : pod.getStatus().getPhase();
         if (phase != null && !phase.equals("Running")) {

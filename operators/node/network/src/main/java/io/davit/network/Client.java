@@ -12,14 +12,17 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who opens a connection.
+ * The source of a connection.
  *
- * @param pod null if it is none
- * @param namespace where names without one are looked for
+ * @param pod null if the source is not a pod
+ * @param namespace the namespace for unqualified names
  */
 record Client(Peer peer, @Nullable Pod pod, String namespace) {
 
-    /** The one that a person means by {@code web-0}, {@code shop/web-0}, {@code node/node1}, {@code internet} or an address. */
+    /**
+     * Resolves a source such as {@code web-0}, {@code shop/web-0}, {@code node/node1}, {@code internet} or an IP
+     * address.
+     */
     static Client find(String text, String namespace, NetworkState network) {
         if (text.equals("internet")) {
             return new Client(new Peer.Outside(null), null, namespace);
@@ -48,7 +51,7 @@ record Client(Peer peer, @Nullable Pod pod, String namespace) {
         return new Client(Peer.of(pod), pod, pod.getMetadata().getNamespace());
     }
 
-    /** The pod that a person means by {@code web-0}, {@code pod/web-0} or {@code shop/web-0}. */
+    /** Resolves a pod reference such as {@code web-0}, {@code pod/web-0} or {@code shop/web-0}. */
     static Optional<Pod> pod(String text, String namespace, NetworkState network) {
         int slash = text.indexOf('/');
         String before = slash < 0 ? "pod" : text.substring(0, slash);
@@ -68,7 +71,7 @@ record Client(Peer peer, @Nullable Pod pod, String namespace) {
         return peer.addresses().stream().findFirst().map(Ip::lenient).orElse(null);
     }
 
-    /** The node whose rules its connections meet first. */
+    /** Returns the node whose proxy rules apply to the client's connections. */
     Viewpoint viewpoint(NetworkState network) {
         return network.node(peer.node()).map(Viewpoint::of).orElse(new Viewpoint(peer.node(), ""));
     }

@@ -1,6 +1,9 @@
 package io.davit.network;
 
-/** An end of a connection that does not exist or cannot be read. The message says what would work. */
+/**
+ * Thrown when the source or destination of a connection does not exist or is malformed. The message suggests valid
+ * input.
+ */
 public final class ConnectionException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

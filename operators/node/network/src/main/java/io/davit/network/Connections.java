@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Answers why something reaches something else in a cluster, or doesn't. It asks nobody and changes nothing.
+ * Explains why a source can or cannot reach a destination in a cluster. It only evaluates objects and sends no traffic.
  *
  * <pre>{@code
  * NetworkState network = new NetworkState();
@@ -39,7 +39,7 @@ public final class Connections {
         this.secrets = secrets;
     }
 
-    /** Those of a cluster as it is now. Of Secrets only those are read that hold the certificate of a URL. */
+    /** Reads a cluster's current network objects. A Secret is read only if it holds the certificate for a URL. */
     public static Connections read(ObjectSource cluster) {
         NetworkState network = new NetworkState();
         NetworkState.KINDS.forEach(kind -> cluster.list(kind).forEach(network::put));
@@ -47,11 +47,14 @@ public final class Connections {
     }
 
     /**
+     * Traces a connection.
+     *
      * @param from a pod ({@code web-0}, {@code shop/web-0}), a node, an IP address, or {@code internet}
-     * @param to a Service's name, a pod ({@code pod/web-0}, {@code shop/web-0}) or an address, each with a port; or a URL
-     * @param namespace where names without one are looked for
+     * @param to a Service's name, a pod ({@code pod/web-0}, {@code shop/web-0}) or an address, each with a port; or a
+     *     URL
+     * @param namespace the namespace for unqualified names
      * @param protocol {@code TCP}, {@code UDP} or {@code SCTP}
-     * @throws ConnectionException if there is no such thing
+     * @throws ConnectionException if the source or destination does not exist
      */
     public Way way(String from, String to, String namespace, String protocol) {
         String known = protocol.toUpperCase(Locale.ROOT);
@@ -61,15 +64,15 @@ public final class Connections {
         return way(Client.find(from, namespace, network), to, known);
     }
 
-    /** The way of a connection over TCP that a process in a pod opens. */
+    /** Traces a TCP connection from a pod. */
     public Way way(Pod from, String to) {
         return way(Client.of(from), to, "TCP");
     }
 
     /**
-     * The way of a request that comes to the cluster's Ingresses.
+     * Traces an HTTP request through the cluster's Ingresses.
      *
-     * @param client an address
+     * @param client the client's IP address
      */
     public Way way(String client, Request request) {
         Target target = new Target(
@@ -81,7 +84,7 @@ public final class Connections {
         return new WayFinder(network, secrets, client, Target.parse(to), protocol).find(to);
     }
 
-    /** What the node that a connection comes to first has for its Service, to be compared with a real one. */
+    /** Returns the kube-proxy rules for the connection's Service on its first node, for comparison with a real node. */
     public String rules(Way way, RuleFormat format) {
         return way.entry()
                 .map(entry -> "%nRules of %s for Service %s in the mode %s:%n%s"

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/** Says why a Service has no endpoint to offer. */
+/** Explains why a Service has no usable endpoints. */
 final class MissingEndpoints {
 
     private final NetworkState network;
@@ -59,7 +59,7 @@ final class MissingEndpoints {
                         + ": does the endpointslice-controller run?");
     }
 
-    /** A pod that has some of the labels, and what it has in place of the others. */
+    /** Describes a pod that partially matches the selector, and the labels that differ. */
     private static String closest(Map<String, String> selector, List<Pod> pods) {
         Optional<Pod> found = pods.stream()
                 .filter(pod -> selector.keySet().stream().anyMatch(labels(pod)::containsKey))
@@ -102,7 +102,7 @@ final class MissingEndpoints {
                 .collect(joining(","));
     }
 
-    /** The ports that a Service has, for people who named another. */
+    /** Lists a Service's ports, for the error about an unknown port. */
     static String ports(Service service) {
         return Frontend.of(service).stream()
                 .map(each -> each.port().getPort() + "/" + each.protocol()

@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * Gives single connections one of the endpoints that they may get, as nodes do: any of them, or with {@code sessionAffinity: ClientIP} the one that
- * the client had last.
+ * Selects an endpoint for each connection as kube-proxy does: any eligible one, or the client's previous one with
+ * {@code sessionAffinity: ClientIP}.
  */
 public final class Sessions {
 
@@ -30,8 +30,8 @@ public final class Sessions {
     };
 
     /**
-     * Empty if the way ends before there is an endpoint, or outside of the cluster. The connection may still end at the endpoint: see {@link
-     * Way.Branch#end}.
+     * Returns the selected branch, or empty if the connection fails before an endpoint or leaves the cluster. It may
+     * still fail at the endpoint: see {@link Way.Branch#end}.
      */
     public Optional<Way.Branch> next(Way way, Instant now) {
         List<Way.Branch> branches = way.branches();

@@ -1,23 +1,23 @@
 package io.davit.network;
 
 /**
- * One thing that decides about a connection.
+ * One step in the trace of a connection.
  *
  * @param name such as {@code DNS} or {@code Ingress policy}
  */
 public record Step(String name, Result result, String because) {
 
-    /** The step in which a name becomes an address. */
+    /** The name resolution step. */
     public static final String DNS = "DNS";
 
-    /** What becomes of the connection there. */
+    /** The outcome of a step. */
     public enum Result {
         PASSES("passes"),
-        /** The cluster's objects alone do not tell. */
+        /** The outcome cannot be determined from the cluster's objects. */
         UNSURE("unclear"),
-        /** The client is told so. */
+        /** The connection is rejected, and the client gets an error. */
         ENDS("ends here"),
-        /** The client waits in vain. */
+        /** The connection is dropped, and the client times out. */
         DROPS("ends here");
 
         private final String text;
@@ -26,7 +26,7 @@ public record Step(String name, Result result, String because) {
             this.text = text;
         }
 
-        /** Whether it goes no further. */
+        /** Returns whether the connection fails at this step. */
         public boolean isEnd() {
             return this == ENDS || this == DROPS;
         }

@@ -7,10 +7,10 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a connection should go, as people write it.
+ * The destination of a connection, as the user wrote it.
  *
- * @param scheme {@code http} or {@code https}; empty if it is no URL
- * @param port a number or a name; empty if there is only one to choose
+ * @param scheme {@code http} or {@code https}; empty if it is not a URL
+ * @param port a number or a name; may be empty if there is only one port
  */
 record Target(String scheme, String host, String port, String path) {
 
@@ -72,7 +72,7 @@ record Target(String scheme, String host, String port, String path) {
         return Ip.lenient(host);
     }
 
-    /** Null if the port is a name, or not given. */
+    /** Returns the port number, or null if the port is named or absent. */
     @Nullable
     Integer number() {
         return port.matches("[0-9]{1,9}") ? Integer.valueOf(port) : null;

@@ -15,17 +15,17 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The way of a connection.
+ * The trace of a connection.
  *
- * @param steps what all connections of its kind meet
- * @param branches what they meet after that, for each endpoint that they may get
- * @param entry the node whose rules send it on; empty if it is for no Service
+ * @param steps the steps before an endpoint is selected
+ * @param branches the remaining steps, for each possible endpoint
+ * @param entry the node whose proxy rules apply; empty if the destination is not a Service
  */
 public record Way(String from, String to, List<Step> steps, List<Branch> branches, Optional<Entry> entry) {
 
     private static final int NAMED = 3;
 
-    /** Where a connection to a Service begins. */
+    /** The node and Service port at which a connection enters. */
     public record Entry(Viewpoint node, Frontend frontend) {
 
         public Key service() {
@@ -37,23 +37,23 @@ public record Way(String from, String to, List<Step> steps, List<Branch> branche
     public record Place(Key pod, int port) {}
 
     /**
-     * @param endpoint its address, and its pod if it has one
-     * @param place empty if it is no pod
+     * @param endpoint the endpoint's address, and its pod if it has one
+     * @param place empty if the endpoint is not a pod
      */
     public record Branch(String endpoint, Optional<Place> place, List<Step> steps) {
 
-        /** What ends it; empty if it gets there. */
+        /** Returns the step at which the connection fails, or empty if it succeeds. */
         public Optional<Step> end() {
             return steps.stream().filter(step -> step.result().isEnd()).findFirst();
         }
 
-        /** The port of a pod that it gets to; empty if something ends it, or if it leads to no pod. */
+        /** Returns the pod port that is reached, or empty if the connection fails or the endpoint is not a pod. */
         public Optional<Place> reached() {
             return end().isEmpty() ? place : Optional.empty();
         }
     }
 
-    /** Whether one gets there. */
+    /** Whether the destination is reachable. */
     public enum Reach {
         YES,
         /** It depends on the endpoint. */
@@ -82,7 +82,7 @@ public record Way(String from, String to, List<Step> steps, List<Branch> branche
         return steps.stream().map(Step::result).max(Result::compareTo).orElse(Result.PASSES);
     }
 
-    /** The rule that ends it, or that makes it unclear; empty if there is none. */
+    /** Returns the step at which the connection fails or becomes undetermined, if any. */
     public Optional<Step> decisive() {
         List<Step> all = Stream.concat(steps.stream(), branches.stream().flatMap(each -> each.steps().stream()))
                 .toList();
@@ -130,7 +130,7 @@ public record Way(String from, String to, List<Step> steps, List<Branch> branche
         };
     }
 
-    /** The first few, and how many more. */
+    /** Lists the first few items and the number of the rest. */
     static String some(List<String> all) {
         return all.stream().limit(NAMED).collect(joining(", "))
                 + (all.size() > NAMED ? " and " + (all.size() - NAMED) + " more" : "");

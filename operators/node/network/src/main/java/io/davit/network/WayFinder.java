@@ -38,7 +38,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Follows one connection from its client to all endpoints that it may get. */
+/** Traces one connection from its client to every possible endpoint. */
 final class WayFinder {
 
     private final NetworkState network;
@@ -66,13 +66,17 @@ final class WayFinder {
         this.names = new ClusterNames(network);
     }
 
-    /** @param to the target, as the person wrote it */
+    /**
+     * Traces the connection.
+     *
+     * @param to the destination, as the user wrote it
+     */
     Way find(String to) {
         List<Branch> branches = branches();
         return new Way(client.toString(), to, steps, branches, entry);
     }
 
-    /** The target is known to be a host of Ingresses. */
+    /** Traces a request whose destination is known to be an Ingress host. */
     Way findRequest() {
         List<Branch> branches = throughIngress();
         return new Way(client.toString(), target.host() + target.path(), steps, branches, entry);
@@ -150,7 +154,7 @@ final class WayFinder {
         return branches;
     }
 
-    /** Why the cluster's DNS gets no question from the client; empty if it does, or if there is none. */
+    /** Returns why the client cannot reach the cluster DNS; empty if it can, or if there is none. */
     private Optional<String> silence() {
         Service dns = network.service(ClusterNames.SERVER).orElse(null);
         if (dns == null) {
@@ -170,7 +174,7 @@ final class WayFinder {
                         "no question for %s gets to the cluster's DNS: %s".formatted(target.host(), step.because()));
     }
 
-    /** Whether a name is one of the internet, as far as one can see: neither namespace nor Service is in it. */
+    /** Returns whether a name appears to be external: it contains neither a namespace nor a Service name. */
     private boolean isForeign(String name) {
         List<String> labels = List.of(name.split("\\."));
         return labels.size() > 1
@@ -179,7 +183,7 @@ final class WayFinder {
                 && around(name).isEmpty();
     }
 
-    /** The Service that a name like {@code web-0.peers} is within. */
+    /** Returns the Service that a name such as {@code web-0.peers} belongs to. */
     private Optional<Service> around(String name) {
         int dot = name.indexOf('.');
         return dot < 0 ? Optional.empty() : service(name.substring(dot + 1));
@@ -211,7 +215,9 @@ final class WayFinder {
         return network.service(key(name));
     }
 
-    /** For clients that the cluster's DNS does not serve, and for people who name a Service as such. */
+    /**
+     * Resolves a Service without DNS, for clients that do not use the cluster DNS and for explicit Service references.
+     */
     private List<Branch> byName(String name) {
         Service service = service(name).orElse(null);
         if (service == null) {
@@ -381,7 +387,7 @@ final class WayFinder {
         return deliver(frontend, door, client.side() == Side.OUTSIDE ? entry(frontend) : client.viewpoint(network));
     }
 
-    /** A node with an endpoint, if there is one: clients outside may choose. */
+    /** Returns the entry node for an external client, preferring one with an endpoint. */
     private Viewpoint entry(Frontend frontend) {
         List<Backend> all = Backend.of(frontend, network.slicesOf(frontend.key()));
         List<Viewpoint> nodes = network.nodes().stream().map(Viewpoint::of).toList();
@@ -507,7 +513,7 @@ final class WayFinder {
                 .orElse(null);
     }
 
-    /** The pods behind the address that an Ingress has got. */
+    /** Returns the Ingress controller pods behind an Ingress's address. */
     private List<Peer> controllers(Key ingress) {
         return network.ingresses().stream()
                 .filter(each -> Key.of(each).equals(ingress))

@@ -1,4 +1,4 @@
-/** Says whether something in a cluster reaches something else, and what decides it. */
+/** Analyzes connectivity in a cluster: whether a source can reach a destination, and why. */
 @NullMarked
 package io.davit.network;
 

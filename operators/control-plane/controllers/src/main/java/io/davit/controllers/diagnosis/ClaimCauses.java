@@ -9,14 +9,14 @@ import io.fabric8.kubernetes.api.model.storage.StorageClass;
 import java.util.List;
 import java.util.Optional;
 
-/** Why a claim has no volume. */
+/** Explains why a PVC is not bound. */
 final class ClaimCauses {
 
     private static final String BY_HAND = "kubernetes.io/no-provisioner";
 
     private ClaimCauses() {}
 
-    /** Empty if it has one. */
+    /** Returns the cause, or empty if the PVC is bound. */
     static Optional<String> of(PersistentVolumeClaim claim, ObjectSource cluster) {
         String phase = claim.getStatus() == null ? null : claim.getStatus().getPhase();
         if ("Bound".equals(phase)) {
@@ -43,7 +43,7 @@ final class ClaimCauses {
                 .orElseGet(() -> "there is no storage class " + name + others(classes)));
     }
 
-    /** Whether it only waits until its pod has a node. */
+    /** Returns whether the PVC only waits for its pod to be scheduled. */
     static boolean waitsForPod(PersistentVolumeClaim claim, ObjectSource cluster) {
         return claim.getSpec().getVolumeName() == null
                 && cluster.list(StorageClass.class).stream()

@@ -16,9 +16,10 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Why a pod, a node or a claim is not as it should be: the causes in a sentence each, then what the cluster has said about it. Nothing is changed.
+ * Diagnoses an unhealthy pod, node or PVC: one sentence per cause, followed by the relevant conditions and Events.
+ * Read-only.
  *
- * <p>Each is empty if there is no such object.
+ * <p>Each method returns empty if the object does not exist.
  */
 public final class Diagnosis {
 
@@ -26,7 +27,11 @@ public final class Diagnosis {
 
     private Diagnosis() {}
 
-    /** @param server what the cluster is read from: it has the logs, too */
+    /**
+     * Diagnoses a pod.
+     *
+     * @param server the API server, from which logs are read
+     */
     public static Optional<String> ofPod(
             ObjectSource cluster, ObjectSource.Server server, String namespace, String name) {
         return cluster.find(Pod.class, namespace, name)
@@ -44,7 +49,7 @@ public final class Diagnosis {
                         text(claim, ClaimCauses.of(claim, cluster).stream().toList(), List.of(), cluster));
     }
 
-    /** A condition that is not as it should be, or an Event. */
+    /** An abnormal condition, or an Event. */
     record Said(String from, String reason, String message) {}
 
     private static String text(HasMetadata about, List<String> causes, List<Said> conditions, ObjectSource cluster) {
@@ -68,7 +73,7 @@ public final class Diagnosis {
         return text.append('\n').append(table).toString();
     }
 
-    /** The last ones, the oldest first. */
+    /** Returns the object's most recent Events, oldest first. */
     private static List<Event> events(HasMetadata about, ObjectSource cluster) {
         List<Event> all = cluster.list(Event.class).stream()
                 .filter(event -> event.getInvolvedObject() != null

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/** Why a node takes no pods, or loses those that it has. */
+/** Explains why a node accepts no pods or evicts its pods. */
 final class NodeCauses {
 
     private static final String READY = "Ready";

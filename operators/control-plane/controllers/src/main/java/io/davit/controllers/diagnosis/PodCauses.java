@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Why a pod does not run, or not for long. */
+/** Explains why a pod does not start or keeps failing. */
 final class PodCauses {
 
     private static final String LOOPS = "CrashLoopBackOff";
@@ -34,7 +34,9 @@ final class PodCauses {
     private final ObjectSource.Server server;
     private final Pod pod;
 
-    /** @param server has the logs */
+    /**
+     * @param server the source of container logs
+     */
     PodCauses(ObjectSource cluster, ObjectSource.Server server, Pod pod) {
         this.cluster = cluster;
         this.server = server;
@@ -108,7 +110,7 @@ final class PodCauses {
                 : Optional.empty();
     }
 
-    /** How it failed last; null if it never did. */
+    /** Returns the container's last failed termination, or null if it never failed. */
     private static @Nullable ContainerStateTerminated ended(ContainerStatus status) {
         ContainerStateTerminated now = status.getState().getTerminated();
         ContainerStateTerminated before =
@@ -130,7 +132,7 @@ final class PodCauses {
                 + (words.isEmpty() ? "" : ", and says: " + words);
     }
 
-    /** The last line of the log; empty where it cannot be read. */
+    /** Returns the last line of the container's log, or an empty string if it cannot be read. */
     private String lastWords(ContainerStatus status) {
         String path = "/api/v1/namespaces/%s/pods/%s/log?tailLines=1&container=%s&previous=%s"
                 .formatted(

@@ -1,4 +1,4 @@
-/** Says why objects are not as they should be. */
+/** Diagnoses unhealthy pods, nodes and PVCs. */
 @NullMarked
 package io.davit.controllers.diagnosis;
 

@@ -1,11 +1,11 @@
 package io.davit.scheduler.autoscaler;
 
-/** Whoever has the machines of {@linkplain NodeGroup groups}: a cloud, or a simulation of one. */
+/** Provides the machines of {@linkplain NodeGroup node groups}: a cloud or a simulation of one. */
 public interface CloudProvider {
 
-    /** Has a node join the cluster, some time later. */
+    /** Starts a machine, which joins the cluster asynchronously. */
     void start(String node);
 
-    /** The node has left the cluster. */
+    /** Stops the machine of a node that has left the cluster. */
     void stop(String node);
 }

@@ -24,7 +24,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has groups of nodes grow for pods that have no room, and shrink when nodes are idle, as Cluster Autoscaler does.
+ * Scales node groups up for unschedulable pods and down when nodes are underutilized, like Cluster Autoscaler.
  *
  * @see <a href="https://github.com/kubernetes/autoscaler/blob/master/cluster-autoscaler/FAQ.md">Cluster Autoscaler</a>
  */
@@ -36,10 +36,10 @@ public final class ClusterAutoscaler implements Controller {
     private static final Duration INTERVAL = Duration.ofSeconds(10);
     private static final String NOT_READY = "node.kubernetes.io/not-ready";
 
-    /** How long a machine may take to join. */
+    /** The maximum time for a new machine to join. */
     private static final Duration PROVISION = Duration.ofMinutes(15);
 
-    /** How many nodes without pods go at once; of the others only one does. */
+    /** The maximum number of empty nodes removed at once. Other nodes are drained one at a time. */
     private static final int MOST_AT_ONCE = 10;
 
     private final List<NodeGroup> groups;
@@ -67,7 +67,7 @@ public final class ClusterAutoscaler implements Controller {
         };
     }
 
-    /** What is known of one cluster from one look to the next. */
+    /** The autoscaler's state for one cluster, kept between scans. */
     private final class Scan {
 
         private final Cluster cluster;
@@ -114,7 +114,7 @@ public final class ClusterAutoscaler implements Controller {
             }
         }
 
-        /** These nodes, and those that were started: as they will be when they are ready. */
+        /** Returns the given nodes plus the upcoming ones, as they will be once ready. */
         private List<Node> soon(List<Node> staying) {
             Map<String, Node> fresh = new HashMap<>();
             groups.forEach(group ->
@@ -193,7 +193,7 @@ public final class ClusterAutoscaler implements Controller {
         }
     }
 
-    /** The scheduler has found no node for it, and no other pod has to go for it. */
+    /** Returns whether the pod is unschedulable and is not waiting for preemption. */
     private static boolean hasNoRoom(Pod pod) {
         String node = pod.getSpec().getNodeName();
         return (node == null || node.isEmpty())
@@ -207,7 +207,7 @@ public final class ClusterAutoscaler implements Controller {
                                 && "Unschedulable".equals(each.getReason()));
     }
 
-    /** A node that has just become ready keeps the taint for a moment. */
+    /** Returns whether the node is ready and has lost its not-ready taint, which lingers briefly. */
     private static boolean isReady(Node node) {
         return node.getStatus() != null
                 && node.getSpec().getTaints().stream().noneMatch(taint -> NOT_READY.equals(taint.getKey()))

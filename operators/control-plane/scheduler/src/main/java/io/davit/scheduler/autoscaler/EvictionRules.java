@@ -10,9 +10,10 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Which pods may be moved to another node when theirs is not needed.
+ * Decides which pods may be evicted during a scale-down.
  *
- * @see <a href="https://github.com/kubernetes/autoscaler/blob/master/cluster-autoscaler/FAQ.md#what-types-of-pods-can-prevent-ca-from-removing-a-node">What
+ * @see <a
+ *     href="https://github.com/kubernetes/autoscaler/blob/master/cluster-autoscaler/FAQ.md#what-types-of-pods-can-prevent-ca-from-removing-a-node">What
  *     types of pods can prevent CA from removing a node?</a>
  */
 final class EvictionRules {
@@ -22,7 +23,7 @@ final class EvictionRules {
     private static final String SAFE_VOLUMES = PREFIX + "safe-to-evict-local-volumes";
     private static final String MIRROR = "kubernetes.io/config.mirror";
 
-    /** Pods below this priority neither hold nodes nor ask for new ones. */
+    /** Pods below this priority neither block a scale-down nor trigger a scale-up. */
     private static final int EXPENDABLE = -10;
 
     private EvictionRules() {}
@@ -31,7 +32,9 @@ final class EvictionRules {
         return Objects.requireNonNullElse(pod.getSpec().getPriority(), 0) < EXPENDABLE;
     }
 
-    /** Whether it needs another node when its own goes. Those that each node has do not, nor those that have ended. */
+    /**
+     * Returns whether the pod must be rescheduled when its node is removed. Per-node and terminated pods need not be.
+     */
     static boolean isMoved(Pod pod) {
         return Board.takesRoom(pod)
                 && !isOfEachNode(pod)
@@ -45,9 +48,9 @@ final class EvictionRules {
     }
 
     /**
-     * Why the pod has to stay; empty if it may go.
+     * Returns why the pod blocks a scale-down, or empty if it may be evicted.
      *
-     * @param budgeted whether a disruption budget is about it
+     * @param budgeted whether a PodDisruptionBudget selects it
      */
     static Optional<String> obstacle(Pod pod, boolean budgeted) {
         String safe = annotations(pod).getOrDefault(SAFE, "");

@@ -4,10 +4,10 @@ import io.fabric8.kubernetes.api.model.Node;
 import java.util.List;
 
 /**
- * Nodes that are alike but for their names.
+ * A group of nodes that differ only in name.
  *
- * @param least how many there always are
- * @param nodes all that there can be, as they are when they have just registered
+ * @param least the minimum size
+ * @param nodes every node that the group can have, as it is right after registration
  */
 public record NodeGroup(String name, int least, List<Node> nodes) {
 

@@ -15,13 +15,13 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
-/** Removes nodes: each gets a taint, then its pods are evicted, and when they are gone, so is the node. It goes on after a restart. */
+/** Removes nodes: taints each, evicts its pods, and deletes it once it is empty. Resumes after a restart. */
 final class NodeRemoval {
 
     private static final String TAINT = "ToBeDeletedByClusterAutoscaler";
     private static final String REASON = "ScaleDown";
 
-    /** How long pods may refuse to go. */
+    /** The timeout for evicting a node's pods. */
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
     private final Cluster cluster;
@@ -58,7 +58,7 @@ final class NodeRemoval {
         tell(node, Type.Normal, REASON, "marked the node as toBeDeleted/unschedulable");
     }
 
-    /** The next step for a node that is leaving. */
+    /** Performs the next step of a node's removal. */
     void proceed(Node node, Collection<Pod> pods) {
         String name = node.getMetadata().getName();
         List<Pod> left = pods.stream()

@@ -3,10 +3,10 @@ package io.davit.scheduler.autoscaler;
 import java.time.Duration;
 
 /**
- * When groups shrink. The names are those of Cluster Autoscaler's flags.
+ * The scale-down delays, named after Cluster Autoscaler's flags.
  *
- * @param unneededTime how long a node has to be idle
- * @param delayAfterAdd how long after a node was added none is removed
+ * @param unneededTime how long a node must be unneeded before it is removed
+ * @param delayAfterAdd how long scale-down is suspended after a scale-up
  */
 public record ScaleDownTimes(Duration unneededTime, Duration delayAfterAdd) {
 

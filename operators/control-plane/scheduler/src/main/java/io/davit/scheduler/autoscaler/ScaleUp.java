@@ -19,37 +19,41 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * What to do about pods that have no room: one group grows by as many nodes as its pods need. Where several groups would do, it is the one that has
- * the least left idle.
+ * A scale-up plan for unschedulable pods: one node group grows by as many nodes as its pods need. Of several suitable
+ * groups, the one with the least waste is chosen.
  *
- * @param added what is to be there; empty for nothing
- * @param helped the pods that this is for
- * @param refused the other pods, with what each group's nodes lack
- * @see <a href="https://github.com/kubernetes/autoscaler/blob/master/cluster-autoscaler/FAQ.md#how-does-scale-up-work">How scale-up works</a>
+ * @param added the nodes to add, if any
+ * @param helped the pods that triggered the scale-up
+ * @param refused the other pods, with the reasons why they fit no group
+ * @see <a
+ *     href="https://github.com/kubernetes/autoscaler/blob/master/cluster-autoscaler/FAQ.md#how-does-scale-up-work">How
+ *     scale-up works</a>
  */
 record ScaleUp(Optional<Added> added, List<Pod> helped, Map<Pod, String> refused) {
 
     private static final String FULL = "max node group size reached";
 
-    /** @param before how many nodes the group has now */
+    /**
+     * @param before the group's current size
+     */
     record Added(NodeGroup group, int before, List<Node> nodes) {
 
-        /** Such as {@code worker 1->3 (max: 5)}. */
+        /** Returns a summary such as {@code worker 1->3 (max: 5)}. */
         @Override
         public String toString() {
             return "%s %d->%d (max: %d)".formatted(group.name(), before, before + nodes.size(), group.most());
         }
     }
 
-    /** One group as it would be. */
+    /** A candidate expansion of one node group. */
     private record Option(Added added, List<Pod> helped, double idle) {}
 
     /**
-     * Decides.
+     * Computes the plan.
      *
-     * @param waiting pods that the scheduler has found no node for
-     * @param present names of the nodes that are there or will soon be
-     * @param simulation makes these nodes anew, with their pods
+     * @param waiting the unschedulable pods
+     * @param present the names of existing and upcoming nodes
+     * @param simulation creates a new simulation of these nodes and their pods
      */
     static ScaleUp of(
             Collection<Pod> waiting,
@@ -76,7 +80,7 @@ record ScaleUp(Optional<Added> added, List<Pod> helped, Map<Pod, String> refused
                 .collect(Collectors.toCollection(() -> Collections.newSetFromMap(new IdentityHashMap<>())));
         Map<Pod, String> refused = new LinkedHashMap<>();
         homeless.stream()
-                .filter(pod -> !coming.contains(pod)) // the others have their turn when these nodes are there
+                .filter(pod -> !coming.contains(pod)) // the others are considered once these nodes have joined
                 .forEach(pod -> refused.put(pod, text(lacking.getOrDefault(pod, Map.of()))));
         return new ScaleUp(best.map(Option::added), helped, refused);
     }
@@ -87,7 +91,7 @@ record ScaleUp(Optional<Added> added, List<Pod> helped, Map<Pod, String> refused
                 .collect(Collectors.joining(", "));
     }
 
-    /** The group with as many more nodes as its pods need; empty if no pod fits on such a node. */
+    /** Returns the expansion that the pods need in this group, or empty if no pod fits its nodes. */
     private static Optional<Option> option(
             NodeGroup group,
             List<Node> spare,
@@ -131,7 +135,7 @@ record ScaleUp(Optional<Added> added, List<Pod> helped, Map<Pod, String> refused
     private static double idle(NodeState node) {
         long cpu = Math.max(1, node.allocatable(Requests.CPU));
         long memory = Math.max(1, node.allocatable(Requests.MEMORY));
-        // Memory decides where CPU is equal.
+        // Memory breaks ties in CPU.
         return (double) node.free(Requests.CPU) / cpu + 1e-6 * node.free(Requests.MEMORY) / memory;
     }
 }

@@ -16,7 +16,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
-/** Nodes and their pods, to try out where others would fit. No pod is preempted. */
+/** Simulates scheduling on a snapshot of nodes and pods, without preemption. */
 final class SchedulingSimulation {
 
     private final Board board = new Board();
@@ -38,7 +38,7 @@ final class SchedulingSimulation {
         board.removeNode(node);
     }
 
-    /** Puts the pod where it fits, if there is such a node. */
+    /** Places the pod on a node that fits it, if any, and returns the node's name. */
     Optional<String> place(Pod pod) {
         PodDemand demand = demand(pod);
         ClusterState cluster = board.state(known);
@@ -55,11 +55,11 @@ final class SchedulingSimulation {
     }
 
     /**
-     * Takes a node away if its pods fit elsewhere; they are there from then on.
+     * Removes a node if its pods fit on other nodes, and moves them there.
      *
-     * @param pods that have to move; the others go with the node
-     * @param to gets the nodes that take them
-     * @return whether it was possible
+     * @param pods the pods to reschedule; the others are removed with the node
+     * @param to receives the names of the destination nodes
+     * @return whether the node was removed
      */
     boolean empty(Node node, Collection<Pod> pods, Collection<String> to) {
         board.removeNode(node.getMetadata().getName());
@@ -80,7 +80,7 @@ final class SchedulingSimulation {
         return true;
     }
 
-    /** Why the pod does not fit on a node; empty if it does. */
+    /** Returns why the pod does not fit the node, or an empty list if it does. */
     List<String> reasons(Pod pod, String node) {
         ClusterState cluster = board.state(known);
         Fitness fitness = Fitness.of(demand(pod), cluster, filters);
@@ -100,7 +100,7 @@ final class SchedulingSimulation {
                 .orElseThrow();
     }
 
-    /** Wherever it is now, it may go to any node. */
+    /** Returns the pod's requirements, ignoring its current node. */
     private static PodDemand demand(Pod pod) {
         return PodDemand.of(
                 new PodBuilder(pod).editSpec().withNodeName(null).endSpec().build());

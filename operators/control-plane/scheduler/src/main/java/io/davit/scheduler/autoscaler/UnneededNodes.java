@@ -22,18 +22,22 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Nodes that are not needed: less than half of each is requested, and their pods fit on others.
+ * The scale-down candidates: nodes that are less than half requested and whose pods fit on other nodes.
  *
- * @param idle these nodes, with the pods that have to move
- * @param kept the others of the groups, with the reason
- * @see <a href="https://github.com/kubernetes/autoscaler/blob/master/cluster-autoscaler/FAQ.md#how-does-scale-down-work">How scale-down works</a>
+ * @param idle the unneeded nodes, with the pods to reschedule
+ * @param kept the groups' other nodes, with the reason to keep each
+ * @see <a
+ *     href="https://github.com/kubernetes/autoscaler/blob/master/cluster-autoscaler/FAQ.md#how-does-scale-down-work">How
+ *     scale-down works</a>
  */
 record UnneededNodes(Map<String, List<Pod>> idle, Map<String, String> kept) {
 
     static final String DISABLED = "cluster-autoscaler.kubernetes.io/scale-down-disabled";
     private static final double BUSY = 0.5;
 
-    /** @param simulation with these nodes and pods */
+    /**
+     * @param simulation a simulation that contains these nodes and pods
+     */
     static UnneededNodes of(
             List<Node> nodes,
             Collection<Pod> pods,
@@ -78,7 +82,7 @@ record UnneededNodes(Map<String, List<Pod>> idle, Map<String, String> kept) {
                 .findFirst();
     }
 
-    /** Why the node has to stay, whatever the others are like. */
+    /** Returns why the node cannot be removed, regardless of the other nodes. */
     private static Optional<String> reason(
             Node node, NodeState state, List<Pod> moved, Collection<PodDisruptionBudget> budgets) {
         Map<String, String> annotations =

@@ -1,4 +1,4 @@
-/** Groups of nodes that grow for pods without room, and shrink when nodes are idle. */
+/** A cluster autoscaler: scales node groups up for unschedulable pods and down when nodes are underutilized. */
 @NullMarked
 package io.davit.scheduler.autoscaler;
 

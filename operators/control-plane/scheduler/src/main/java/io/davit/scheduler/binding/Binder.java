@@ -13,7 +13,7 @@ import io.fabric8.kubernetes.api.model.PodCondition;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.Optional;
 
-/** Tells the API server, and whoever reads Events, what was decided. */
+/** Writes scheduling decisions to the API server and records their Events. */
 public final class Binder {
 
     private static final String SCHEDULED = "PodScheduled";
@@ -26,7 +26,7 @@ public final class Binder {
         this.status = status;
     }
 
-    /** Gives the pod the node; false if it is gone or somebody else was faster. */
+    /** Binds the pod to the node. Returns false if the pod was deleted or is already bound. */
     public boolean bind(Pod pod, Profile profile, String node) {
         PodDemand demand = PodDemand.of(pod);
         Optional<Extender> other =
@@ -71,10 +71,10 @@ public final class Binder {
     }
 
     /**
-     * Says in the pod's condition and in an Event why it has no node.
+     * Reports why the pod was not scheduled, in its condition and in an Event.
      *
-     * @param reason {@code Unschedulable}, or {@code SchedulerError} if it could not be found out
-     * @param nominated the node that room is made on for it; empty if there is none
+     * @param reason {@code Unschedulable}, or {@code SchedulerError} if scheduling failed with an error
+     * @param nominated the nominated node, or an empty string
      */
     public void report(Pod pod, String reason, String message, String nominated) {
         cluster.events()

@@ -11,7 +11,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.temporal.ChronoUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Changes single fields of a pod's status, while the node writes the others. */
+/** Patches individual fields of a pod's status, leaving those that the kubelet writes unchanged. */
 public final class PodStatusPatch {
 
     private static final String TYPE = "application/strategic-merge-patch+json";
@@ -28,7 +28,7 @@ public final class PodStatusPatch {
         send(pod, withCondition(pod, type, value, reason, message));
     }
 
-    /** Sets a condition, and names the node that room is made on, or none if it is empty. */
+    /** Sets a condition and {@code nominatedNodeName}, which an empty string clears. */
     void condition(Pod pod, String type, String value, String reason, String message, String nominated) {
         ObjectNode status = withCondition(pod, type, value, reason, message);
         if (nominated.isEmpty()) {
@@ -39,7 +39,7 @@ public final class PodStatusPatch {
         send(pod, status);
     }
 
-    /** Names the node that the pod is going to have, or none if it is empty. */
+    /** Sets {@code nominatedNodeName}, or clears it if the name is empty. */
     public void nominate(Pod pod, String node) {
         send(pod, JsonNodeFactory.instance.objectNode().put(NOMINATED, node.isEmpty() ? null : node));
     }

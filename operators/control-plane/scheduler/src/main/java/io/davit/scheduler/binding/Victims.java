@@ -11,7 +11,7 @@ import io.fabric8.kubernetes.api.model.Preconditions;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.List;
 
-/** Takes pods away to make room for a more important one, and says so in each. */
+/** Deletes the victims of a preemption, and records the reason on each. */
 public final class Victims {
 
     private final Cluster cluster;

@@ -1,4 +1,4 @@
-/** Carries out decisions on pods, at the API server. */
+/** Writes scheduling decisions to the API server. */
 @NullMarked
 package io.davit.scheduler.binding;
 

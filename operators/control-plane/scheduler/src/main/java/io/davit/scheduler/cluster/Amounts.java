@@ -4,7 +4,9 @@ import io.davit.operator.runtime.match.Requests;
 import java.util.HashMap;
 import java.util.Map;
 
-/** An amount of each resource. A decision reads the usual three from hundreds of nodes, so these are fields. */
+/**
+ * A quantity per resource. The three common resources are fields, because a decision reads them from hundreds of nodes.
+ */
 final class Amounts {
 
     static final String PODS = "pods";

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Which pods are on which nodes, as the API server reports it; a decision counts as soon as it is made. Not safe for use by several threads. */
+/** The scheduler's cache of nodes and their pods, including assumed pods that are not bound yet. Not thread-safe. */
 public final class Board {
 
     private final Map<String, NodeState> nodes = new TreeMap<>();
@@ -18,15 +18,15 @@ public final class Board {
     private List<NodeState> sorted = List.of();
     private Topology topology = new Topology(sorted);
 
-    /** The node of each pod by the pod's uid, also while the node itself is unknown. */
+    /** The node of each pod, by pod UID, even if the node is not in the cache. */
     private final Map<String, Placed> placed = new HashMap<>();
 
-    /** The same for pods that room is being made for. */
+    /** The nominated node of each preempting pod, by pod UID. */
     private final Map<String, Placed> nominated = new HashMap<>();
 
     private record Placed(String node, PodDemand pod) {}
 
-    /** In the order of their names. */
+    /** Returns the nodes, sorted by name. */
     public List<NodeState> nodes() {
         if (sorted.isEmpty()) {
             sorted = List.copyOf(nodes.values());
@@ -35,7 +35,7 @@ public final class Board {
         return sorted;
     }
 
-    /** The cluster as it is now. It is good until something changes here. */
+    /** Returns a view of the cluster, which is valid until the cache changes. */
     public ClusterState state(KnownObjects known) {
         return new ClusterState(nodes(), topology, index, known);
     }
@@ -43,7 +43,7 @@ public final class Board {
     public void put(Node node) {
         String name = node.getMetadata().getName();
         if (Unreadable.of(node).isPresent()) {
-            // Its taints may be missing, so it gets no pods.
+            // Its taints may be missing, so no pods are scheduled on it.
             removeNode(name);
             return;
         }
@@ -51,7 +51,7 @@ public final class Board {
         NodeState after = new NodeState(node, before != null ? List.copyOf(before.pods()) : on(name, placed));
         (before != null ? before.nominated() : on(name, nominated)).forEach(after::nominate);
         nodes.put(name, after);
-        index.add(after); // in the place of what it had
+        index.add(after); // replaces the previous state
         sorted = List.of();
     }
 
@@ -70,7 +70,7 @@ public final class Board {
         sorted = List.of();
     }
 
-    /** Takes note of a pod as it is now. */
+    /** Adds or updates a pod. */
     public void put(Pod pod) {
         String uid = pod.getMetadata().getUid();
         if (takesRoom(pod)) {
@@ -78,7 +78,7 @@ public final class Board {
             place(PodDemand.of(pod), pod.getSpec().getNodeName());
         } else if (hasEnded(pod)) {
             remove(uid);
-        } else if (!placed.containsKey(uid)) { // else it has been given a node here already
+        } else if (!placed.containsKey(uid)) { // otherwise it is already assumed on a node
             PodDemand demand = PodDemand.of(pod);
             forget(uid);
             if (!demand.nominatedNode().isEmpty()) {
@@ -87,7 +87,7 @@ public final class Board {
         }
     }
 
-    /** Whether the pod is on a node and has not ended. */
+    /** Returns whether the pod is bound and not terminated. */
     public static boolean takesRoom(Pod pod) {
         String node = pod.getSpec().getNodeName();
         return node != null && !node.isEmpty() && !hasEnded(pod);
@@ -103,7 +103,7 @@ public final class Board {
         }
     }
 
-    /** Takes note that room is being made for the pod on a node. */
+    /** Records the pod's nominated node. */
     public void nominate(PodDemand pod, String node) {
         forget(pod.uid());
         nominated.put(pod.uid(), new Placed(node, pod));
@@ -118,7 +118,7 @@ public final class Board {
         forget(uid);
     }
 
-    /** Takes a pod from its node; the room that is being made for it stays. */
+    /** Removes a pod from its node, but keeps its nomination. */
     public void take(String uid) {
         Placed gone = placed.remove(uid);
         if (gone != null && nodes.containsKey(gone.node())) {

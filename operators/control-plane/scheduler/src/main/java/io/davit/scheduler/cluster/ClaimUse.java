@@ -5,9 +5,9 @@ import io.fabric8.kubernetes.api.model.Volume;
 import java.util.List;
 
 /**
- * A claim that a pod mounts.
+ * A PVC that a pod mounts.
  *
- * @param ephemeral whether it is made for this pod
+ * @param ephemeral whether it belongs to a generic ephemeral volume of the pod
  */
 public record ClaimUse(String name, boolean ephemeral) {
 

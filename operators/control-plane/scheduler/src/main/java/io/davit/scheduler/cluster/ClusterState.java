@@ -10,10 +10,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All that a decision depends on.
+ * The snapshot of the cluster on which a scheduling decision is based.
  *
- * @param nodes in the order of their names
- * @param pods those that are on these nodes
+ * @param nodes sorted by name
+ * @param pods the pods on these nodes
  */
 public record ClusterState(List<NodeState> nodes, Topology topology, PodIndex pods, KnownObjects known) {
 
@@ -28,7 +28,7 @@ public record ClusterState(List<NodeState> nodes, Topology topology, PodIndex po
                 .orElse(Map.of());
     }
 
-    /** A claim in the pod's namespace. */
+    /** Finds a PVC in the pod's namespace. */
     public Optional<PersistentVolumeClaim> claim(PodDemand pod, String name) {
         return known.claims().get(new Key(pod.namespace(), name));
     }
@@ -37,7 +37,7 @@ public record ClusterState(List<NodeState> nodes, Topology topology, PodIndex po
         return name == null ? Optional.empty() : known.volumes().get(new Key(null, name));
     }
 
-    /** The class that a claim names. */
+    /** Finds the StorageClass of a PVC. */
     public Optional<StorageClass> storageClass(PersistentVolumeClaim claim) {
         String name = claim.getSpec().getStorageClassName();
         return name == null ? Optional.empty() : known.storageClasses().get(new Key(null, name));

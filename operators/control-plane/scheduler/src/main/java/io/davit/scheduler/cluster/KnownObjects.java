@@ -14,7 +14,7 @@ import io.fabric8.kubernetes.api.model.storage.CSINode;
 import io.fabric8.kubernetes.api.model.storage.CSIStorageCapacity;
 import io.fabric8.kubernetes.api.model.storage.StorageClass;
 
-/** What decisions look at beside pods and nodes. */
+/** The listers for the objects, other than pods and nodes, that scheduling depends on. */
 public record KnownObjects(
         Lookup<Namespace> namespaces,
         Lookup<PodDisruptionBudget> budgets,
@@ -28,12 +28,12 @@ public record KnownObjects(
         Lookup<ResourceSlice> resourceSlices,
         Lookup<DeviceClass> deviceClasses) {
 
-    /** Where the objects come from. */
+    /** Provides a lister for each kind. */
     public interface Source {
         <T extends HasMetadata> Lookup<T> objects(Class<T> kind);
     }
 
-    /** The same, but with these claims to devices. */
+    /** Returns a copy with a different lister for ResourceClaims. */
     public KnownObjects withResourceClaims(Lookup<ResourceClaim> other) {
         return new KnownObjects(
                 namespaces,
@@ -49,7 +49,7 @@ public record KnownObjects(
                 deviceClasses);
     }
 
-    /** Those of a running cluster. */
+    /** Returns listers backed by the informers of a running cluster. */
     public static KnownObjects of(Cluster cluster) {
         return from(new Source() {
             @Override

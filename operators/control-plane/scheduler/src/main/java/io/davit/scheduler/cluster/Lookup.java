@@ -11,14 +11,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Finds objects of one kind. */
+/** A lister for objects of one kind. */
 public interface Lookup<T extends HasMetadata> {
 
     Optional<T> get(Key key);
 
     List<T> all();
 
-    /** Whatever is watched now. */
+    /** Returns a lister backed by an informer cache. */
     static <T extends HasMetadata> Lookup<T> of(Watched<T> objects) {
         return new Lookup<>() {
             @Override
@@ -33,7 +33,7 @@ public interface Lookup<T extends HasMetadata> {
         };
     }
 
-    /** These, and no others. */
+    /** Returns a lister over a fixed collection. */
     static <T extends HasMetadata> Lookup<T> of(Collection<T> objects) {
         Map<Key, T> byKey = objects.stream().collect(toMap(Key::of, Function.identity()));
         return new Lookup<>() {

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** A node with the pods that are on it, and those that are expected there. */
+/** A node with its assigned and nominated pods, like kube-scheduler's {@code NodeInfo}. */
 public final class NodeState {
 
     private final Node node;
@@ -26,7 +26,7 @@ public final class NodeState {
     private final Amounts requested;
     private final Amounts weights;
 
-    // A decision reads these from hundreds of nodes, where each look into a map would miss the processor's cache.
+    // A decision reads these from hundreds of nodes, where each map lookup would be a CPU cache miss.
     private long podsLeft;
     private boolean everNominated;
 
@@ -75,12 +75,12 @@ public final class NodeState {
         return Map.copyOf(images);
     }
 
-    /** The same node, to try out what would be with other pods. */
+    /** Returns a copy on which pods can be added or removed for a simulation. */
     public NodeState copy() {
         return new NodeState(this);
     }
 
-    /** The node as it is, where this is a copy. */
+    /** Returns the original node of a copy. */
     public NodeState origin() {
         return origin;
     }
@@ -97,7 +97,7 @@ public final class NodeState {
         return labels;
     }
 
-    /** The value of a label; null if the node has none. */
+    /** Returns the value of a label, or null if the node does not have it. */
     @Nullable
     public String label(String key) {
         return labels.get(key);
@@ -115,12 +115,12 @@ public final class NodeState {
         return pods.values();
     }
 
-    /** Whether it has as many pods as it allows. */
+    /** Returns whether the node has reached its pod limit. */
     public boolean isFull() {
         return podsLeft <= 0;
     }
 
-    /** The size of each image that is there, by its names. */
+    /** Returns the sizes of the node's images, by image name. */
     public Map<String, Long> images() {
         return images;
     }
@@ -133,12 +133,12 @@ public final class NodeState {
         return requested.of(resource);
     }
 
-    /** What is left of a resource. */
+    /** Returns the unrequested amount of a resource. */
     public long free(String resource) {
         return allocatable(resource) - requested(resource);
     }
 
-    /** What is requested where each container counts for something. */
+    /** Returns the requested amount for scoring, where containers without requests count with a default. */
     public long weight(String resource) {
         return weights.of(resource);
     }
@@ -160,7 +160,7 @@ public final class NodeState {
         }
     }
 
-    /** Room is being made here for a pod, which may still go elsewhere. */
+    /** Nominates a pod to this node. It may still be scheduled elsewhere. */
     public void nominate(PodDemand pod) {
         nominated.put(pod.uid(), pod);
         origin.everNominated = true;
@@ -174,7 +174,7 @@ public final class NodeState {
         return nominated.values();
     }
 
-    /** The others that room is made for, as far as they are no less important than this one. */
+    /** Returns the other nominated pods of equal or higher priority. */
     public List<PodDemand> expected(PodDemand pod) {
         return !origin.everNominated || nominated.isEmpty()
                 ? List.of()

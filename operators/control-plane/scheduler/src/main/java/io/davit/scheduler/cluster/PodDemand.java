@@ -11,12 +11,12 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * A pod with what it needs of a node, computed once.
+ * A pod with its precomputed scheduling requirements, like kube-scheduler's {@code PodInfo}.
  *
- * @param requests what it asks for
- * @param weights the same for scores, where a container that names nothing still counts
- * @param terms which pods it wants near, and which not
- * @param controller the uid of the object that keeps this pod and others like it; empty for a pod on its own
+ * @param requests its resource requests
+ * @param weights its requests for scoring, with defaults for containers that have none
+ * @param terms its pod affinity and anti-affinity terms
+ * @param controller the UID of its controller; empty for a bare pod
  */
 public record PodDemand(
         Pod pod,
@@ -27,7 +27,7 @@ public record PodDemand(
         List<ClaimUse> claims,
         String controller) {
 
-    /** The condition of a pod that somebody takes away, and its reason where that is the scheduler. */
+    /** The condition type of a disrupted pod, and its reason for a preemption by the scheduler. */
     public static final String DISRUPTED = "DisruptionTarget";
 
     public static final String PREEMPTED = "PreemptionByScheduler";
@@ -78,13 +78,13 @@ public record PodDemand(
         return Objects.requireNonNullElse(pod.getSpec().getPriority(), 0);
     }
 
-    /** When it began to run; one that does not run yet comes last. */
+    /** Returns the start time as a sort key. A pod that has not started sorts last. */
     public String started() {
         String time = pod.getStatus() == null ? null : pod.getStatus().getStartTime();
         return Objects.requireNonNullElse(time, "~");
     }
 
-    /** The node that room was made on for this pod; empty without one. */
+    /** Returns the nominated node, or an empty string. */
     public String nominatedNode() {
         return nominatedNode(pod);
     }
@@ -94,7 +94,7 @@ public record PodDemand(
         return Objects.requireNonNullElse(node, "");
     }
 
-    /** Whether it is stopping because a more important pod needs its room. */
+    /** Returns whether the pod is terminating because it was preempted. */
     public boolean isPreempted() {
         return isLeaving()
                 && pod.getStatus() != null

@@ -13,29 +13,29 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the few pods that a selector may mean, and those that may say something about a pod, among all that are on nodes.
+ * Indexes scheduled pods, to find those that a selector may match and those whose affinity terms may match a pod.
  *
- * <p>It goes by one label that a selector names. What it finds has still to be compared with the whole selector.
+ * <p>A lookup uses only one label of the selector, so callers must still match the results against the full selector.
  */
 public final class PodIndex {
 
-    /** Stands for selectors that name no label with its value. */
+    /** The index key for selectors that require no specific label value. */
     private static final String ANY = "";
 
     private final Map<String, Map<String, Located>> labelled = new HashMap<>();
     private final Map<String, Map<String, Located>> choosy = new HashMap<>();
     private final Map<String, Located> all = new HashMap<>();
 
-    /** By the controller's uid, then by the node's name. */
+    /** By controller UID, then by node name. */
     private final Map<String, Map<String, Siblings>> kept = new HashMap<>();
 
     /** A pod with its node. */
     public record Located(NodeState node, PodDemand pod) {}
 
     /**
-     * Pods of one controller on one node.
+     * The pods of one controller on one node.
      *
-     * @param count without those that are being deleted
+     * @param count excludes terminating pods
      */
     public record Siblings(NodeState node, int count) {}
 
@@ -70,7 +70,7 @@ public final class PodIndex {
         wanted(pod).forEach(label -> take(choosy, label, pod));
     }
 
-    /** Those that the selector may mean. */
+    /** Returns the pods that the selector may match. */
     public Collection<Located> meant(@Nullable LabelSelector selector) {
         String label = label(selector);
         return label.equals(ANY)
@@ -97,12 +97,12 @@ public final class PodIndex {
         }
     }
 
-    /** Where the pods are that a controller keeps. */
+    /** Returns the pod count of a controller on each node. */
     public Collection<Siblings> siblings(String controller) {
         return kept.getOrDefault(controller, Map.of()).values();
     }
 
-    /** Those that one of the terms may mean. */
+    /** Returns the pods that any of the terms may match. */
     public Collection<Located> meantByAny(List<PodAffinityTerm> terms) {
         if (terms.size() == 1) {
             return meant(terms.getFirst().getLabelSelector());
@@ -113,7 +113,7 @@ public final class PodIndex {
         return found.values();
     }
 
-    /** Those that may want the pod near them, or apart. */
+    /** Returns the pods whose affinity or anti-affinity terms may match this pod. */
     public Collection<Located> choosyAbout(PodDemand pod) {
         if (choosy.isEmpty()) {
             return List.of();
@@ -123,7 +123,7 @@ public final class PodIndex {
         return found.values();
     }
 
-    /** For each term of the pod a label that it is found by. */
+    /** Returns an index label for each affinity term of the pod. */
     private static Set<String> wanted(PodDemand pod) {
         PodTerms terms = pod.terms();
         if (terms.isEmpty()) {

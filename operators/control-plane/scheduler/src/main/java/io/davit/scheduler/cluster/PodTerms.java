@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What a pod says about being near other pods, or apart from them. */
+/** A pod's affinity and anti-affinity terms. */
 public record PodTerms(
         List<PodAffinityTerm> near,
         List<PodAffinityTerm> apart,
@@ -44,14 +44,17 @@ public record PodTerms(
         return !ratherNear.isEmpty() || !ratherApart.isEmpty();
     }
 
-    /** All that is only preferred. */
+    /** Returns all preferred terms. */
     public List<PodAffinityTerm> rather() {
         return Stream.concat(ratherNear.stream(), ratherApart.stream())
                 .map(WeightedPodAffinityTerm::getPodAffinityTerm)
                 .toList();
     }
 
-    /** Whether a term of one pod means the other. Without namespaces it means its own. */
+    /**
+     * Returns whether a term of one pod matches the other pod. A term without namespaces applies to its pod's
+     * namespace.
+     */
     public static boolean mean(PodAffinityTerm term, PodDemand pod, PodDemand other, ClusterState cluster) {
         boolean own = term.getNamespaces().isEmpty() && term.getNamespaceSelector() == null;
         boolean within = own

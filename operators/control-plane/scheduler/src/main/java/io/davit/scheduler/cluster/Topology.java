@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Which domains there are, such as zones, by the labels of nodes. */
+/** The topology domains, such as zones, derived from node labels. */
 public final class Topology {
 
     private final List<NodeState> nodes;
@@ -17,7 +17,7 @@ public final class Topology {
         this.nodes = nodes;
     }
 
-    /** The values that a label has on nodes with all of these labels. */
+    /** Returns the values of a topology key among the nodes that have all the given labels. */
     public Set<String> domains(String key, List<String> labels) {
         List<String> question = new ArrayList<>(labels);
         question.addFirst(key);

@@ -1,4 +1,4 @@
-/** Keeps a picture of the cluster: nodes with their pods, and what else decisions look at. */
+/** The scheduler's cache: nodes, their pods, and the other objects that scheduling depends on. */
 @NullMarked
 package io.davit.scheduler.cluster;
 

@@ -1,6 +1,6 @@
 package io.davit.scheduler.configuration;
 
-/** What is wrong with a configuration, in one line that names the field. */
+/** An invalid scheduler configuration. The one-line message names the field. */
 public final class ConfigurationException extends RuntimeException {
 
     private static final long serialVersionUID = 1;

@@ -9,14 +9,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * A program that is asked over HTTP about nodes that could take a pod.
+ * The configuration of a scheduler extender, an HTTP service that filters and scores nodes.
  *
- * @param filterVerb added to the address; empty if it is not asked for this
- * @param weight how much its scores count
- * @param namesOnly whether it knows nodes by their names
- * @param ignorable whether pods are scheduled without it when it does not answer
- * @param resources pods that request none of these don't concern it; empty if all do
- * @param ignoredResources of which it alone knows whether a node has enough
+ * @param filterVerb appended to the address; empty if the extender does not filter
+ * @param weight the multiplier of its scores
+ * @param namesOnly whether it receives node names instead of Nodes
+ * @param ignorable whether scheduling continues when it is unavailable
+ * @param resources it is called only for pods that request one of these; empty for all pods
+ * @param ignoredResources the resources whose availability only the extender checks
  */
 public record ExtenderSettings(
         URI address,
@@ -69,7 +69,7 @@ public record ExtenderSettings(
                 return address;
             }
         } catch (IllegalArgumentException e) {
-            // it is said below
+            // reported below
         }
         throw part.problem("urlPrefix", "must be an address such as http://127.0.0.1:8888/scheduler, not " + prefix);
     }

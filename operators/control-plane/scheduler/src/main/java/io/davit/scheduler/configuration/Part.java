@@ -7,9 +7,9 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * An object within the file.
+ * An object within the configuration file.
  *
- * @param path of the object, for messages; empty for the whole file
+ * @param path the object's field path, for messages; empty for the root
  */
 record Part(String path, JsonNode node) {
 
@@ -31,7 +31,7 @@ record Part(String path, JsonNode node) {
         return node.hasNonNull(field);
     }
 
-    /** Refuses all other fields: they are misspelt, or would change something that cannot be changed here. */
+    /** Rejects all other fields, which are misspelled or unsupported. */
     Part only(String... known) {
         Set<String> names = new TreeSet<>(Set.of(known));
         node.fieldNames().forEachRemaining(name -> {

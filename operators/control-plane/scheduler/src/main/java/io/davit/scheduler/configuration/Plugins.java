@@ -4,13 +4,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** What a profile changes in the plugins that are there. */
+/** A profile's changes to the default plugins. */
 public record Plugins(Point everywhere, Point filter, Point postFilter, Point score) {
 
     private static final String ALL = "*";
     private static final int HEAVIEST = 1_000_000;
 
-    /** What can be switched, and has its part in decisions here. */
+    /** The implemented plugins that a profile can enable or disable. */
     private static final Set<String> KNOWN = Set.of(
             "DefaultPreemption",
             "ImageLocality",
@@ -29,7 +29,9 @@ public record Plugins(Point everywhere, Point filter, Point postFilter, Point sc
             "VolumeRestrictions",
             "VolumeZone");
 
-    /** @param weight 0 where none is given */
+    /**
+     * @param weight 0 if unset
+     */
     private record Choice(String name, int weight) {}
 
     /** An extension point. */
@@ -66,7 +68,7 @@ public record Plugins(Point everywhere, Point filter, Point postFilter, Point sc
             return enabled.stream().filter(each -> each.name().equals(plugin)).findFirst();
         }
 
-        /** Whether the plugin takes part; what a profile does not mention stays as it was. */
+        /** Returns whether the plugin is enabled. A plugin that is not mentioned keeps its previous state. */
         boolean has(String plugin, boolean before) {
             return choice(plugin).isPresent() || (before && !disabled.contains(plugin) && !disabled.contains(ALL));
         }
@@ -96,7 +98,7 @@ public record Plugins(Point everywhere, Point filter, Point postFilter, Point sc
         return score.has(plugin, everywhere.has(plugin, true));
     }
 
-    /** How much its score counts. */
+    /** Returns the plugin's score weight. */
     public int weight(String plugin, int usual) {
         return score.weight(plugin, everywhere.weight(plugin, usual));
     }

@@ -5,18 +5,18 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * How the pods of one {@code schedulerName} are given to nodes.
+ * The configuration of the scheduling profile for one {@code schedulerName}.
  *
- * @param percentage of nodes that must be found to choose among; 0 for fewer, the more there are
- * @param packing how nodes are scored by what is left of them
+ * @param percentage {@code percentageOfNodesToScore}; 0 for a default that decreases with cluster size
+ * @param packing the resource scoring strategy
  */
 public record ProfileSettings(String schedulerName, int percentage, Plugins plugins, Packing packing) {
 
     private static final String FIT = "NodeResourcesFit";
 
     /**
-     * @param full whether full nodes are better than empty ones
-     * @param weights of resources
+     * @param full true for {@code MostAllocated}, false for {@code LeastAllocated}
+     * @param weights the weight of each resource
      */
     public record Packing(boolean full, Map<String, Integer> weights) {
 

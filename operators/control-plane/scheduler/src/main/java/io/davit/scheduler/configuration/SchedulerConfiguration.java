@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Which schedulers there are, and how each decides.
+ * A {@code KubeSchedulerConfiguration}: the profiles, extenders and backoff.
  *
- * @param firstPause after a pod fitted nowhere; it doubles with each further try
+ * @param firstPause the initial backoff of an unschedulable pod, which doubles with each attempt
  * @see <a href="https://kubernetes.io/docs/reference/scheduling/config/">Scheduler configuration</a>
  */
 public record SchedulerConfiguration(
@@ -22,7 +22,7 @@ public record SchedulerConfiguration(
     private static final String KIND = "KubeSchedulerConfiguration";
     private static final int HOUR = 3600;
 
-    /** A single scheduler as it is without a file. */
+    /** Returns the default configuration with a single profile. */
     public static SchedulerConfiguration usual(String schedulerName) {
         ObjectNode file = JsonNodeFactory.instance.objectNode();
         file.put("apiVersion", GROUP).put("kind", KIND);
@@ -31,9 +31,9 @@ public record SchedulerConfiguration(
     }
 
     /**
-     * Reads YAML or JSON.
+     * Parses YAML or JSON.
      *
-     * @throws ConfigurationException if it is not whole, or asks for something that is not supported
+     * @throws ConfigurationException if the configuration is invalid or uses an unsupported feature
      */
     public static SchedulerConfiguration read(String text) {
         return of(parse(text));
@@ -52,7 +52,7 @@ public record SchedulerConfiguration(
                 "podMaxBackoffSeconds",
                 "profiles",
                 "extenders",
-                // These tell kube-scheduler how to run, not how to decide.
+                // These configure the kube-scheduler process and do not affect scheduling.
                 "clientConnection",
                 "delayCacheUntilActive",
                 "enableContentionProfiling",

@@ -1,4 +1,4 @@
-/** Reads how schedulers are configured, in the form of kube-scheduler's configuration file. */
+/** Parses kube-scheduler's configuration file. */
 @NullMarked
 package io.davit.scheduler.configuration;
 

@@ -11,15 +11,16 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What disruption budgets say about taking pods away.
+ * Evaluates PodDisruptionBudgets for preemption.
  *
- * @see <a href="https://kubernetes.io/docs/concepts/workloads/pods/disruptions/#pod-disruption-budgets">Pod disruption budgets</a>
+ * @see <a href="https://kubernetes.io/docs/concepts/workloads/pods/disruptions/#pod-disruption-budgets">Pod disruption
+ *     budgets</a>
  */
 public final class Budgets {
 
     private Budgets() {}
 
-    /** Those of the pods that a budget has no disruption left for, if all are taken away in this order. */
+    /** Returns the pods whose eviction would violate a budget if all were evicted in this order. */
     public static List<PodDemand> violated(List<PodDemand> pods, Collection<PodDisruptionBudget> budgets) {
         Map<PodDisruptionBudget, Integer> left = new IdentityHashMap<>();
         List<PodDemand> violated = new ArrayList<>();
@@ -42,7 +43,10 @@ public final class Budgets {
         return allowed == null ? 0 : allowed;
     }
 
-    /** A pod that is being disrupted already counts no more. Here an empty selector means no pod. */
+    /**
+     * Returns whether evicting the pod counts against the budget. An already disrupted pod does not, and an empty
+     * selector matches no pod.
+     */
     private static boolean isAbout(PodDisruptionBudget budget, PodDemand pod) {
         LabelSelector selector = budget.getSpec().getSelector();
         boolean isEmpty = selector == null

@@ -11,24 +11,26 @@ import io.davit.scheduler.profile.Profile;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Where a pod goes. The same state and the same {@link Variation} give the same answer. */
+/** The result of a scheduling cycle. It is deterministic for a given state and {@link Variation}. */
 public sealed interface Decision {
 
     record Chosen(String node) implements Decision {}
 
-    /** @param message as the pod's condition and Event say it */
+    /**
+     * @param message the message for the pod's condition and Event
+     */
     record Nowhere(String message) implements Decision {}
 
-    /** Somebody who had to be asked did not answer. */
+    /** Scheduling failed with an error, such as an unavailable extender. */
     record Failed(String message) implements Decision {}
 
-    /** Pods that were taken away for it are still stopping. */
+    /** The pod's preemption victims are still terminating. */
     record Waiting(String message) implements Decision {}
 
     /**
-     * Pods of lower priority have to go first.
+     * Lower-priority pods must be preempted first.
      *
-     * @param message why it fits nowhere now
+     * @param message why the pod is currently unschedulable
      */
     record Preempting(String node, List<PodDemand> victims, String message) implements Decision {}
 

@@ -7,27 +7,27 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Says why no node can take a pod, in the words of kube-scheduler. */
+/** Formats kube-scheduler's message for an unschedulable pod. */
 final class FailureText {
 
     private FailureText() {}
 
     /**
-     * The text where nodes were rejected.
+     * Returns the message for a pod that all nodes rejected.
      *
-     * @param claims what is said of the pod's ResourceClaims
-     * @param preemption why it does not help to take pods away
+     * @param claims the part about the pod's ResourceClaims
+     * @param preemption why preemption does not help
      */
     static String of(Collection<List<Reason>> rejected, String claims, String preemption) {
         return "%s %s, preemption: %s".formatted(counted(rejected), claims, preemption);
     }
 
-    /** The text where it is the pod's own fault. Its end is kube-scheduler's. */
+    /** Returns the message for a pod that was rejected before any node was checked, with kube-scheduler's suffix. */
     static String ofPod(String refusal, int nodes) {
         return "0/%d nodes are available: %s. not found".formatted(nodes, refusal);
     }
 
-    /** One list of reasons for each node. Sorted as texts, so that 10 comes before 2. */
+    /** Counts the reasons, given one list per node. The result is sorted as strings, so 10 comes before 2. */
     static String counted(Collection<List<Reason>> reasons) {
         Map<String, Integer> counts = new TreeMap<>();
         reasons.forEach(each -> each.forEach(reason -> counts.merge(reason.text(), 1, Integer::sum)));

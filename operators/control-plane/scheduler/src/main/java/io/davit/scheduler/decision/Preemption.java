@@ -16,19 +16,21 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Finds the node where a pod fits once pods of lower priority are gone, and takes as few and as unimportant ones as it can.
+ * Finds a node where a pod fits after lower-priority pods are preempted, minimizing the number and priority of the
+ * victims.
  *
- * @see <a href="https://kubernetes.io/docs/concepts/scheduling-eviction/pod-priority-preemption/">Pod priority and preemption</a>
+ * @see <a href="https://kubernetes.io/docs/concepts/scheduling-eviction/pod-priority-preemption/">Pod priority and
+ *     preemption</a>
  */
 final class Preemption {
 
     private static final List<Reason> NO_HELP = Reason.lasting("Preemption is not helpful for scheduling");
     private static final List<Reason> NO_VICTIMS = Reason.lasting("No preemption victims found for incoming pod");
 
-    /** How many nodes with victims are enough to choose among, where a tenth of all is less. */
+    /** The number of candidate nodes to look for, unless 10% of all nodes is more. */
     private static final int ENOUGH = 100;
 
-    /** First those that are missed most. */
+    /** Sorts the most important pods first. */
     private static final Comparator<PodDemand> IMPORTANCE =
             Comparator.comparing(PodDemand::priority).reversed().thenComparing(PodDemand::started);
 
@@ -42,7 +44,7 @@ final class Preemption {
     private final Fitness fitness;
     private final List<PodDisruptionBudget> budgets;
 
-    /** What the text says of the pod's claims, which are looked at before other pods are. */
+    /** The part of the message about the pod's ResourceClaims, which are checked before preemption. */
     private final String claims;
 
     Preemption(PodDemand pod, ClusterState cluster, Fitness fitness) {
@@ -52,15 +54,17 @@ final class Preemption {
         this.claims = DevicesFilter.outlook(pod, cluster);
     }
 
-    /** @param violations how many of the victims a disruption budget would rather keep */
+    /**
+     * @param violations the number of victims whose eviction violates a PodDisruptionBudget
+     */
     private record Candidate(NodeState node, List<PodDemand> victims, int violations) {
 
-        /** The most important victim: of those with the highest priority, the one that has run longest. */
+        /** Returns the most important victim: the longest-running of those with the highest priority. */
         PodDemand top() {
             return victims.stream().min(IMPORTANCE).orElseThrow();
         }
 
-        /** Each victim counts, whatever its priority: the lowest is negative. */
+        /** Returns the sum of the victims' priorities, offset so that negative priorities also add to it. */
         long priorities() {
             return victims.stream()
                     .mapToLong(victim -> victim.priority() - (long) Integer.MIN_VALUE)
@@ -72,7 +76,7 @@ final class Preemption {
         return FailureText.of(rejected.values(), claims, preemption);
     }
 
-    /** What to do about a pod that fits nowhere. */
+    /** Attempts preemption for an unschedulable pod. */
     Decision instead(Map<NodeState, List<Reason>> rejected, Variation variation) {
         if ("Never".equals(pod.pod().getSpec().getPreemptionPolicy())) {
             return new Decision.Nowhere(text(rejected, "not eligible due to preemptionPolicy=Never."));
@@ -106,7 +110,7 @@ final class Preemption {
                 .orElseGet(() -> new Decision.Nowhere(text(rejected, FailureText.counted(useless.values()))));
     }
 
-    /** Whether room is still being made on the node that the pod is nominated to. */
+    /** Returns whether victims are still terminating on the pod's nominated node. */
     private boolean isWaiting(Map<NodeState, List<Reason>> rejected) {
         return rejected.entrySet().stream()
                 .filter(each -> each.getKey().name().equals(pod.nominatedNode()))
@@ -115,7 +119,7 @@ final class Preemption {
                 .anyMatch(other -> other.priority() < pod.priority() && other.isPreempted());
     }
 
-    /** Adds the node to the candidates, or says why it is none. */
+    /** Adds the node to the candidates, or returns why it is not one. */
     private List<Reason> tryOn(NodeState node, List<Candidate> candidates) {
         List<PodDemand> lower = node.pods().stream()
                 .filter(other -> other.priority() < pod.priority())
@@ -145,7 +149,7 @@ final class Preemption {
         return List.of();
     }
 
-    /** Puts a pod back if there is room for both. */
+    /** Reprieves a victim if both it and the preemptor fit. */
     private boolean staysOn(NodeState trial, PodDemand other) {
         trial.add(other);
         if (fitness.isGiven(trial)) {

@@ -12,7 +12,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import java.util.Collection;
 import java.util.Optional;
 
-/** Schedules pods on nodes that exist only here. The same pods on the same nodes with the same seed always go the same way. */
+/** Schedules pods on in-memory nodes, as a dry run. The result is deterministic for given pods, nodes and seed. */
 public final class Rehearsal {
 
     private final Profile profile;
@@ -21,8 +21,8 @@ public final class Rehearsal {
     private final Board board = new Board();
 
     /**
-     * @param objects whatever else decisions look at, such as namespaces, claims and budgets
-     * @param seed decides among nodes that fit equally well
+     * @param objects the other objects that scheduling depends on, such as namespaces, PVCs and PodDisruptionBudgets
+     * @param seed breaks ties between nodes
      */
     public Rehearsal(
             SchedulerConfiguration configuration,
@@ -43,7 +43,7 @@ public final class Rehearsal {
         nodes.forEach(board::put);
     }
 
-    /** The node that a pod gets, and keeps; empty if it fits nowhere. Pods that have to go for it are gone. */
+    /** Schedules the pod and returns its node, or empty if it is unschedulable. Preempted pods are removed. */
     public Optional<String> place(Pod pod) {
         PodDemand demand = PodDemand.of(pod);
         return switch (Decision.of(demand, board.state(known), profile, variation)) {
@@ -60,12 +60,12 @@ public final class Rehearsal {
         };
     }
 
-    /** Adds a pod that is on a node already. */
+    /** Adds a pod that is already bound. */
     public void put(Pod pod) {
         board.put(pod);
     }
 
-    /** Takes a pod from its node. */
+    /** Removes a pod from its node. */
     public void remove(Pod pod) {
         board.remove(pod.getMetadata().getUid());
     }

@@ -12,10 +12,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The nodes that were looked at for a pod.
+ * The result of filtering nodes for a pod.
  *
- * @param fitting enough to choose among
- * @param rejected all others, if none fits
+ * @param fitting the feasible nodes, up to the number to score
+ * @param rejected all nodes with their reasons, if none is feasible
  */
 record Search(List<NodeState> fitting, Map<NodeState, List<Reason>> rejected) {
 

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.random.RandomGenerator;
 
-/** What decisions on the same state may differ in. The same seed gives the same decisions, one after the other. */
+/** The scheduler's source of randomness. The same seed produces the same sequence of decisions. */
 public final class Variation {
 
     private final RandomGenerator random;
@@ -17,19 +17,19 @@ public final class Variation {
         this.random = new Random(seed);
     }
 
-    /** One of several that are equally good. */
+    /** Picks one of several equally good candidates. */
     <T> T oneOf(List<T> equal) {
         return equal.get(equal.size() == 1 ? 0 : random.nextInt(equal.size()));
     }
 
-    /** The same nodes, beginning anywhere. */
+    /** Returns the nodes, starting at a random offset. */
     List<NodeState> shuffled(List<NodeState> nodes) {
         List<NodeState> moved = new ArrayList<>(nodes);
         Collections.rotate(moved, nodes.isEmpty() ? 0 : random.nextInt(nodes.size()));
         return moved;
     }
 
-    /** Where among so many nodes the next search begins: behind the last one that was looked at. */
+    /** Returns the index at which the next search starts: after the last node that was checked. */
     int start(int nodes) {
         return start % nodes;
     }

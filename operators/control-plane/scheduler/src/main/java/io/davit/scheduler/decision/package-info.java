@@ -1,4 +1,4 @@
-/** Decides where a pod goes, and who has to leave for it. */
+/** Selects a node for a pod, and the victims if preemption is needed. */
 @NullMarked
 package io.davit.scheduler.decision;
 

@@ -38,7 +38,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Says of each node whether a pod could go there now, and how well it fits. Nothing is changed. */
+/** Explains, for each node, whether a pod could be scheduled on it now and how it scores. Read-only. */
 public final class Explanation {
 
     private final Pod pod;
@@ -51,11 +51,11 @@ public final class Explanation {
     @FunctionalInterface
     public interface Server {
 
-        /** What is at a path, as JSON. */
+        /** Returns the JSON response for a path. */
         InputStream read(String path);
     }
 
-    /** Reads all objects of a kind. */
+    /** Lists all objects of a kind. */
     interface Source {
         <T extends HasMetadata> List<T> list(Class<T> kind);
     }
@@ -83,16 +83,16 @@ public final class Explanation {
         this.fitness = Fitness.of(demand, cluster, profile.filters());
     }
 
-    /** The pod as if it had no node yet. */
+    /** Returns the pod as if it were unscheduled. */
     private static PodDemand free(Pod pod) {
         return PodDemand.of(
                 new PodBuilder(pod).editSpec().withNodeName(null).endSpec().build());
     }
 
     /**
-     * The explanation as text; empty if there is no such pod.
+     * Returns the explanation, or empty if the pod does not exist.
      *
-     * @param configuration of the scheduler that decides; if it has no profile for the pod, the first one is taken
+     * @param configuration the scheduler's configuration; its first profile is used if none matches the pod
      */
     public static Optional<String> of(
             String namespace, String name, SchedulerConfiguration configuration, Server server) {
@@ -162,7 +162,7 @@ public final class Explanation {
         return text.append('\n').append(passed(rejected)).toString();
     }
 
-    /** What is so now, before what could be. */
+    /** Describes the pod's current scheduling state. */
     private String state() {
         String node = pod.getSpec().getNodeName();
         if (node != null && !node.isEmpty()) {
@@ -198,7 +198,7 @@ public final class Explanation {
         return table.toString();
     }
 
-    /** Whom the pod could take room from. */
+    /** Describes which pods could be preempted for this pod. */
     private String wayOut() {
         return Decision.of(demand, cluster, profile, new Variation(0)) instanceof Decision.Preempting preempting
                 ? "It is more important than others: %s would have to leave %s.%n"

@@ -13,7 +13,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** How well nodes fit a pod, the best first. It has columns for scores that tell the nodes apart; the others are named below it. */
+/**
+ * A table of node scores, best node first. Only scores that differ between nodes get a column; the others are listed
+ * below the table.
+ */
 final class ScoreTable {
 
     private final List<NodeState> nodes;

@@ -1,4 +1,4 @@
-/** Explains to a person where a pod could go, and where not. */
+/** Explains where a pod can and cannot be scheduled. */
 @NullMarked
 package io.davit.scheduler.explanation;
 

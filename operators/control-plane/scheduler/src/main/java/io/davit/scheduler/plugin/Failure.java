@@ -1,6 +1,6 @@
 package io.davit.scheduler.plugin;
 
-/** Nobody can say where a pod fits: something that has to be asked did not answer, or cannot be understood. */
+/** A scheduling error: an extender or another dependency did not respond, or its data is invalid. */
 public final class Failure extends RuntimeException {
 
     private static final long serialVersionUID = 1;

@@ -5,25 +5,25 @@ import io.davit.scheduler.cluster.NodeState;
 import io.davit.scheduler.cluster.PodDemand;
 import java.util.List;
 
-/** Says which nodes cannot take a pod. */
+/** A filter plugin, which rules out the nodes that cannot run a pod. */
 @FunctionalInterface
 public interface Filter {
 
-    /** The answer of a filter that has nothing to say about a pod. */
+    /** The check of a filter that does not apply to a pod. */
     Check ANY_NODE = node -> List.of();
 
-    /** Looks once at the pod and the cluster, before single nodes are asked about. */
+    /** Precomputes the check for a pod before any node is filtered, like kube-scheduler's PreFilter. */
     Check prepare(PodDemand pod, ClusterState cluster);
 
-    /** The answer for one node, also for a {@linkplain NodeState#copy copy} of one with other pods than it has. */
+    /** Checks one node, or a {@linkplain NodeState#copy copy} of one with different pods. */
     @FunctionalInterface
     interface Check {
 
-        /** Why not; empty if the node will do. */
+        /** Returns why the node is rejected, or an empty list if it is feasible. */
         List<Reason> reasons(NodeState node);
     }
 
-    /** The answer for a pod that no node could take, whatever it is like. */
+    /** The check for a pod that is unschedulable on any node. */
     record Refusal(String message) implements Check {
 
         @Override
@@ -33,10 +33,10 @@ public interface Filter {
     }
 
     /**
-     * Why a node cannot take a pod.
+     * A reason why a node cannot run a pod.
      *
-     * @param text as it is counted in the message
-     * @param solvable whether it may help to take pods from the node
+     * @param text the reason as it appears in the message
+     * @param solvable whether preemption may help
      */
     record Reason(String text, boolean solvable) {
 
@@ -49,6 +49,8 @@ public interface Filter {
         }
     }
 
-    /** @param plugin what kube-scheduler calls it */
+    /**
+     * @param plugin the plugin's name in kube-scheduler
+     */
     record Named(String plugin, Filter filter) {}
 }

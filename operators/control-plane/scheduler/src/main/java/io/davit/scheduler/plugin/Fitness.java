@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Whether nodes can take one pod. */
+/** Runs the filter plugins for one pod. */
 public final class Fitness {
 
     private final PodDemand pod;
@@ -37,7 +37,7 @@ public final class Fitness {
                         .toList());
     }
 
-    /** Why no node can take the pod, whatever nodes there are. */
+    /** Returns why the pod is unschedulable on any node, if it is. */
     public Optional<String> refusal() {
         return checks.stream()
                 .map(Prepared::check)
@@ -51,8 +51,8 @@ public final class Fitness {
     }
 
     /**
-     * What the first filter says that rejects the node; empty if the node will do. It has to do with and without the pods that others have been
-     * taken away for: nobody knows yet where they will be.
+     * Returns the reasons of the first filter that rejects the node, or an empty list. The pod must fit both with and
+     * without the nominated pods, which may still be scheduled elsewhere.
      */
     public List<Reason> reasons(NodeState node) {
         List<PodDemand> expected = node.expected(pod);
@@ -60,7 +60,7 @@ public final class Fitness {
         return reasons.isEmpty() ? first(node) : reasons;
     }
 
-    /** What every filter says that rejects the node, by its name. */
+    /** Returns the reasons of every filter that rejects the node, by plugin name. */
     public Map<String, List<Reason>> all(NodeState node) {
         List<PodDemand> expected = node.expected(pod);
         NodeState full = expected.isEmpty() ? node : full(node, expected);

@@ -6,21 +6,23 @@ import io.davit.scheduler.cluster.PodDemand;
 import java.util.List;
 import java.util.function.ToLongFunction;
 
-/** Says how well the nodes that can take a pod fit it, from 0 to 100. */
+/** A score plugin, which ranks the feasible nodes from 0 to 100. */
 @FunctionalInterface
 public interface Score {
 
     long MOST = 100;
 
     /**
-     * @param nodes those that can take the pod
-     * @return a score for each
+     * Scores the nodes.
+     *
+     * @param nodes the feasible nodes
+     * @return one score per node
      */
     long[] of(PodDemand pod, List<NodeState> nodes, ClusterState cluster);
 
     /**
-     * @param plugin what kube-scheduler calls it
-     * @param weight how much it counts beside the others
+     * @param plugin the plugin's name in kube-scheduler
+     * @param weight the multiplier of its scores
      */
     record Weighted(String plugin, int weight, Score score) {
 

@@ -1,4 +1,7 @@
-/** What decisions are made of: filters that say whether a node can take a pod, and scores that say how well. */
+/**
+ * The scheduler's plugins: filters, which decide whether a node can run a pod, and scores, which rank the feasible
+ * nodes.
+ */
 @NullMarked
 package io.davit.scheduler.plugin;
 

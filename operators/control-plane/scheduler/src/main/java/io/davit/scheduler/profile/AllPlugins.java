@@ -15,15 +15,15 @@ import io.davit.scheduler.plugin.volumes.VolumeFilters;
 import java.util.List;
 import java.util.Set;
 
-/** The plugins that there are, under the names that kube-scheduler has for them. */
+/** The registry of plugins, under their kube-scheduler names. */
 final class AllPlugins {
 
     private AllPlugins() {}
 
     /**
-     * All filters in the order in which they are asked: the first that rejects a node ends its check.
+     * Returns all filters in evaluation order. The first that rejects a node ends its evaluation.
      *
-     * @param ignored resources of which an extender knows whether there are enough
+     * @param ignored the resources that an extender checks instead
      */
     static List<Filter.Named> filters(Set<String> ignored) {
         return List.of(
@@ -43,7 +43,7 @@ final class AllPlugins {
                 new Filter.Named("NodeDeclaredFeatures", (pod, cluster) -> DeclaredFeatures.of(pod)));
     }
 
-    /** All scores with what they weigh. */
+    /** Returns all score plugins with their weights. */
     static List<Score.Weighted> scores(Packing packing) {
         return List.of(
                 new Score.Weighted("TaintToleration", 3, NodeScores::taints),

@@ -26,7 +26,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Asks a program about the nodes that all filters have left.
+ * Calls a scheduler extender for the nodes that passed all filters.
  *
  * @see <a href="https://kubernetes.io/docs/concepts/extend-kubernetes/#scheduling-extensions">Scheduling extensions</a>
  */
@@ -34,7 +34,7 @@ public final class Extender {
 
     private static final ObjectMapper JSON = new KubernetesJson().mapper();
 
-    /** The best score that it gives is 10, and ours is 100. */
+    /** Scales extender scores (0 to 10) to plugin scores (0 to 100). */
     private static final int SCALE = 10;
 
     private final ExtenderSettings settings;
@@ -52,9 +52,9 @@ public final class Extender {
     }
 
     /**
-     * Leaves out nodes that it does not want.
+     * Returns the nodes that the extender accepts.
      *
-     * @param rejected gets them
+     * @param rejected receives the other nodes
      */
     public List<NodeState> filter(PodDemand pod, List<NodeState> nodes, Map<NodeState, List<Reason>> rejected) {
         if (settings.filterVerb().isEmpty() || !concerns(pod) || nodes.isEmpty()) {
@@ -102,7 +102,7 @@ public final class Extender {
         return names;
     }
 
-    /** Its scores with their weight. Without an answer nodes are as good as they were. */
+    /** Returns the extender's weighted scores. A failed call does not affect the ranking. */
     public long[] scores(PodDemand pod, List<NodeState> nodes) {
         if (settings.prioritizeVerb().isEmpty() || !concerns(pod)) {
             return new long[nodes.size()];
@@ -122,7 +122,7 @@ public final class Extender {
         return !settings.bindVerb().isEmpty() && concerns(pod);
     }
 
-    /** Has it give the node to the pod. */
+    /** Delegates the binding to the extender. */
     public void bind(Pod pod, String node) {
         ObjectMeta meta = pod.getMetadata();
         JsonNode answer = ask(

@@ -10,11 +10,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * How the pods of one {@code schedulerName} are given to nodes.
+ * The scheduling profile for one {@code schedulerName}.
  *
- * @param percentage of nodes that must be found to choose among; 0 for fewer, the more there are
- * @param preempting whether pods of lower priority may be taken away
- * @param extenders are asked about what the filters have left
+ * @param percentage {@code percentageOfNodesToScore}; 0 for a default that decreases with cluster size
+ * @param preempting whether preemption is enabled
+ * @param extenders called for the nodes that pass the filters
  */
 public record Profile(
         String schedulerName,
@@ -24,7 +24,7 @@ public record Profile(
         boolean preempting,
         List<Extender> extenders) {
 
-    /** How many nodes are always looked for. */
+    /** The minimum number of feasible nodes to look for. */
     private static final int FEW = 100;
 
     public static Profile usual(String schedulerName) {
@@ -58,7 +58,7 @@ public record Profile(
                 extenders);
     }
 
-    /** How many fitting nodes are enough to choose among. */
+    /** Returns the number of feasible nodes after which the search stops. */
     public int enough(int nodes) {
         int share = percentage > 0 ? percentage : Math.max(5, 50 - nodes / 125);
         return nodes < FEW || !extenders.isEmpty() ? nodes : Math.max(FEW, (int) ((long) nodes * share / 100));

@@ -1,4 +1,4 @@
-/** How the pods of one scheduler name are given to nodes: by which plugins and extenders. */
+/** Scheduling profiles: the plugins and extenders of each scheduler name. */
 @NullMarked
 package io.davit.scheduler.profile;
 

@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Who is measured. */
+/** An operator implementation under benchmark. */
 enum Contestant {
     ANNOTATED {
         @Override
@@ -64,6 +64,6 @@ enum Contestant {
     private static final int WORKERS = 50;
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
-    /** Starts reconciling what is in the namespace. */
+    /** Starts reconciling the resources in the namespace. */
     abstract AutoCloseable start(Config config, String namespace);
 }

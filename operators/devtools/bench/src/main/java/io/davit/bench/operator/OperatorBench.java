@@ -13,21 +13,21 @@ import java.util.concurrent.TimeUnit;
 /** Reconciles the same resources with an annotated operator and with a plain java-operator-sdk reconciler. */
 public final class OperatorBench {
 
-    /** Before anything is measured, both have compiled. */
+    /** The number of resources reconciled for JIT warm-up before measuring. */
     private static final int WARM_UP = 300;
 
-    /** The heap of fewer objects is lost in that of everything else. */
+    /** With fewer objects, their heap usage is lost in the noise. */
     private static final int ENOUGH_TO_WEIGH = 5_000;
 
     private OperatorBench() {}
 
     /**
-     * Measures both against one API server.
+     * Benchmarks both operators against one API server.
      *
-     * @param kubeconfig of an administrator
-     * @param resources how many are reconciled
-     * @param progress gets a line for each step
-     * @return a table
+     * @param kubeconfig an administrator's kubeconfig
+     * @param resources the number of resources to reconcile
+     * @param progress receives a line for each step
+     * @return the results as a table
      */
     public static String run(Path kubeconfig, int resources, PrintStream progress) throws Exception {
         Config config = Config.fromKubeconfig(kubeconfig.toFile());

@@ -8,7 +8,7 @@ import io.fabric8.kubernetes.model.annotation.Version;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The resource that is reconciled: each has a ConfigMap with its address. */
+/** The benchmark's custom resource. Each has a dependent ConfigMap with its address. */
 @Group("bench.davit.example")
 @Version("v1")
 public class Parcel extends CustomResource<Parcel.Spec, Parcel.Status> implements Namespaced {
@@ -20,7 +20,7 @@ public class Parcel extends CustomResource<Parcel.Spec, Parcel.Status> implement
     public record Status(
             @Nullable Long observedGeneration, @Nullable List<Condition> conditions) {}
 
-    /** Whether its operator has done everything for its present spec. */
+    /** Returns whether the operator has reconciled the current spec. */
     boolean isReady() {
         return getStatus() != null
                 && getMetadata().getGeneration().equals(getStatus().observedGeneration())

@@ -1,10 +1,10 @@
 package io.davit.bench.operator;
 
 /**
- * What was measured of one contestant.
+ * The results for one operator implementation.
  *
- * @param perSecond resources made ready per second, from the start of the operator with all of them there
- * @param reaction the median time from a changed resource to its changed dependent, in milliseconds
- * @param bytesPerObject live heap for each object that is watched
+ * @param perSecond resources reconciled per second, from operator startup with all resources present
+ * @param reaction the median time from a resource update to its dependent's update, in milliseconds
+ * @param bytesPerObject the live heap per watched object
  */
 record Result(double perSecond, double reaction, double bytesPerObject) {}

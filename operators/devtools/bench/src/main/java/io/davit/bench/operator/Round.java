@@ -14,7 +14,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
-/** One contestant in a namespace of its own. */
+/** One benchmark run of an operator, in its own namespace. */
 final class Round {
 
     private static final int CHANGES = 50;
@@ -65,7 +65,7 @@ final class Round {
         }
     }
 
-    /** The median time from the answer to a change until the dependent's change is seen. */
+    /** Returns the median time from an update's response until the dependent's update is observed. */
     private double reaction(KubernetesClient client) throws InterruptedException {
         double[] millis = new double[CHANGES];
         for (int i = 0; i < CHANGES; i++) {
@@ -99,7 +99,7 @@ final class Round {
         return parcel;
     }
 
-    @SuppressWarnings("CallToSystemGC") // what is live is the question
+    @SuppressWarnings("CallToSystemGC") // measures the live heap
     private static long liveHeap() throws InterruptedException {
         Runtime runtime = Runtime.getRuntime();
         long least = Long.MAX_VALUE;
@@ -122,7 +122,7 @@ final class Round {
 
         @Override
         public void onClose(WatcherException problem) {
-            // The latch then runs out of time, and says so.
+            // The latch then times out and reports the failure.
         }
     }
 }

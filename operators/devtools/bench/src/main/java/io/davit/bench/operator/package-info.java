@@ -1,4 +1,4 @@
-/** Measures operators: annotated ones beside a plain java-operator-sdk reconciler. */
+/** Benchmarks annotated operators against a plain java-operator-sdk reconciler. */
 @NullMarked
 package io.davit.bench.operator;
 

@@ -19,8 +19,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Has a cluster of tests tidy up as any other: objects go with their owners and namespaces, and new namespaces get what each has. With nodes,
- * pods run, too.
+ * Runs the standard controllers in a test cluster: garbage collection, namespace deletion and per-namespace defaults.
+ * With nodes, pods run too.
  */
 public final class ControlPlaneOfTests implements TestControllers {
 

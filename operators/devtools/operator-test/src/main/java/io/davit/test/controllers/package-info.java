@@ -1,4 +1,4 @@
-/** Davit's controllers beside the API layer of operators' tests. */
+/** Runs Davit's controllers with the API server of operator tests. */
 @NullMarked
 package io.davit.test.controllers;
 

@@ -14,7 +14,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** Facts about this machine, from {@code /proc} and {@code /etc}. */
+/** Reads information about this machine from {@code /proc} and {@code /etc}. */
 public final class Host {
 
     /** The unit of {@code /proc/stat} is a hundredth of a second on every architecture. */
@@ -30,12 +30,12 @@ public final class Host {
         return value("/proc/self/status", "Uid:").split("\\s+")[1].equals("0");
     }
 
-    /** The host name in lower case, as kubelet takes it. */
+    /** Returns the host name in lower case, as kubelet does. */
     public static String name() {
         return text("/proc/sys/kernel/hostname").toLowerCase(Locale.ROOT);
     }
 
-    /** As Go names it. */
+    /** Returns the CPU architecture under its Go name, such as {@code amd64}. */
     public static String architecture() {
         String name = System.getProperty("os.arch");
         return name.equals("aarch64") ? "arm64" : name;
@@ -57,7 +57,7 @@ public final class Host {
         return Instant.ofEpochSecond(Long.parseLong(value("/proc/stat", "btime ")));
     }
 
-    /** Processor time that was not idle since boot, of all cores. */
+    /** Returns the non-idle CPU time of all cores since boot. */
     public static long busyNanos() {
         String[] ticks = value("/proc/stat", "cpu ").split("\\s+");
         return IntStream.of(0, 1, 2, 5, 6)
@@ -66,7 +66,10 @@ public final class Host {
                 * TICK_NANOS;
     }
 
-    /** The IPv4 address of the interface with the default route, or else of any that is up and no loopback. */
+    /**
+     * Returns the IPv4 address of the interface with the default route, or otherwise of any non-loopback interface that
+     * is up.
+     */
     public static Optional<String> address() {
         String preferred = text("/proc/net/route")
                 .lines()
@@ -92,7 +95,7 @@ public final class Host {
         }
     }
 
-    /** The interface that has an address. */
+    /** Finds the interface that has the given address. */
     public static Optional<NetworkInterface> interfaceOf(String address) {
         try {
             return Optional.ofNullable(NetworkInterface.getByInetAddress(InetAddress.ofLiteral(address)));
@@ -101,7 +104,7 @@ public final class Host {
         }
     }
 
-    /** A file's text without surrounding white space; empty if it cannot be read. */
+    /** Returns a file's trimmed content, or an empty string if it cannot be read. */
     public static String text(String file) {
         try {
             return Files.readString(Path.of(file)).strip();

@@ -23,7 +23,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Mounts and unmounts by system calls: a pod's start would otherwise wait for a process for each volume. */
+/** Mounts and unmounts with system calls, so that starting a pod does not fork a process per volume. */
 @SuppressWarnings("restricted")
 public final class Mounts {
 
@@ -50,7 +50,7 @@ public final class Mounts {
 
     private Mounts() {}
 
-    /** Mounts a file system in memory on a directory, unless one is there. A size of 0 is the kernel's default. */
+    /** Mounts a tmpfs on a directory, unless one is already mounted. A size of 0 uses the kernel's default. */
     public static void tmpfs(Path directory, long bytes) throws IOException {
         if (Files.getAttribute(directory, "unix:dev").equals(Files.getAttribute(directory.resolve(".."), "unix:dev"))) {
             call(
@@ -108,7 +108,7 @@ public final class Mounts {
         }
         for (List<Path> left = under(tree); !left.isEmpty(); left = under(tree)) {
             Path outermost = Collections.min(left, Comparator.comparingInt(Path::getNameCount));
-            // Otherwise the unmounting of what is below a recursive bind mount would propagate to its source.
+            // Otherwise, unmounting below a recursive bind mount would propagate to its source.
             call("unshare " + outermost, MOUNT, "", outermost.toString(), "", (1L << 18) | 16_384, "");
             call("unmount " + outermost, UMOUNT, outermost.toString(), MNT_DETACH_NOFOLLOW);
         }

@@ -5,7 +5,7 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.NoSuchFileException;
 
-/** A failure on the node, with a message for its operator. */
+/** A failure on the node, with a message for its administrator. */
 public final class NodeException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
@@ -18,7 +18,7 @@ public final class NodeException extends RuntimeException {
         super(message, cause);
     }
 
-    /** The message of a file system exception is often only the file's name. */
+    /** Wraps an I/O error with context, because its own message is often only a file name. */
     public static NodeException of(String action, IOException cause) {
         String reason = switch (cause) {
             case NoSuchFileException _ -> ": no such file or directory";

@@ -16,14 +16,14 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** Runs programs of the machine, never through a shell. */
+/** Runs external programs, never through a shell. */
 public final class Programs {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
     private Programs() {}
 
-    /** Looks on the PATH, then in the directories for root's programs, which sudo and cron may leave out. */
+    /** Finds a program on the PATH or in the sbin directories, which sudo and cron may omit. */
     public static Optional<Path> find(String name) {
         String path = Objects.requireNonNullElse(System.getenv("PATH"), "") + ":/usr/local/sbin:/usr/sbin:/sbin";
         return Stream.of(path.split(":"))
@@ -34,20 +34,20 @@ public final class Programs {
     }
 
     /**
-     * Returns what the program printed.
+     * Runs a program and returns its output.
      *
-     * @throws NodeException with that output if it fails
+     * @throws NodeException with the output if the program fails
      */
     public static String run(String... command) {
         return run(InputStream.nullInputStream(), List.of(command));
     }
 
-    /** The same with a text as standard input. */
+    /** Runs a program with a string as standard input. */
     public static String feed(String input, String... command) {
         return run(new ByteArrayInputStream(input.getBytes(UTF_8)), List.of(command));
     }
 
-    /** The same with a stream as standard input. */
+    /** Runs a program with a stream as standard input. */
     public static String run(InputStream input, List<String> command) {
         Process process = start(command, true);
         try {
@@ -68,7 +68,7 @@ public final class Programs {
         }
     }
 
-    /** Starts a program whose standard output is data. */
+    /** Starts a program and returns its standard output as a stream. */
     public static InputStream outputOf(String... command) {
         return start(List.of(command), false).getInputStream();
     }
@@ -95,7 +95,7 @@ public final class Programs {
         try (OutputStream to = process.getOutputStream()) {
             input.transferTo(to);
         } catch (IOException e) {
-            // The program has ended or gets too little input: its exit code tells.
+            // The program has exited or gets truncated input; its exit code reports that.
         }
     }
 }

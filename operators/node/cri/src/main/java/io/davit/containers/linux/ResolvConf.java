@@ -10,7 +10,7 @@ public record ResolvConf(List<String> servers, List<String> searches, List<Strin
 
     public static final ResolvConf EMPTY = new ResolvConf(List.of(), List.of(), List.of());
 
-    /** A missing file is an empty one, as for the C library. */
+    /** Parses the file. A missing file is treated as empty, as the C library does. */
     public static ResolvConf read(Path file) {
         return parse(Host.text(file.toString()));
     }

@@ -1,4 +1,4 @@
-/** What the agent needs from the operating system. */
+/** Access to the Linux host: system information, mounts and external programs. */
 @NullMarked
 package io.davit.containers.linux;
 

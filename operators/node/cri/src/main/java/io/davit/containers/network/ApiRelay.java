@@ -11,7 +11,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Passes pods' connections on to an API server that listens on loopback only. TLS goes through unopened. */
+/** Relays TCP connections from pods to an API server that listens only on loopback. TLS is passed through. */
 final class ApiRelay implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(ApiRelay.class);
@@ -43,7 +43,7 @@ final class ApiRelay implements AutoCloseable {
                 }
             } catch (IOException e) {
                 LOG.debug("A connection was not accepted: {}", e.toString());
-                LockSupport.parkNanos(PAUSE.toNanos()); // there may be no file descriptor left
+                LockSupport.parkNanos(PAUSE.toNanos()); // file descriptors may be exhausted
             }
         }
     }

@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.stream.Stream;
 
-/** The CNI configuration with which the runtime connects pods: a routed veth pair each, so that every packet passes the node's rules. */
+/** Writes the CNI configuration for pods: a routed veth pair each, so that every packet passes the node's rules. */
 final class CniFile {
 
     private static final String NAME = "10-davit.conflist";
@@ -20,7 +20,7 @@ final class CniFile {
 
     private final Path directory;
 
-    /** In the directory that the runtime reads. */
+    /** Locates the file in the runtime's CNI configuration directory. */
     CniFile(Cri cri) {
         try {
             String named = JSON.readTree(cri.configuration()).at("/cni/confDir").asText();
@@ -30,7 +30,7 @@ final class CniFile {
         }
     }
 
-    /** Writes nothing where another network is configured: the runtime uses that one. */
+    /** Writes the file, unless another CNI network is configured, which the runtime then uses. */
     void write(String podRange, int mtu, Path leases) {
         ObjectNode config = JSON.createObjectNode().put("cniVersion", "0.4.0").put("name", "davit");
         ArrayNode plugins = config.putArray("plugins");

@@ -16,12 +16,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** What a {@link Ruleset} does, as chains of iptables. Those of Services are kube-proxy's under other names, so that the two don't collide. */
+/** The iptables equivalent of a {@link Ruleset}. The Service chains are kube-proxy's, renamed to avoid collisions. */
 final class IptablesChains {
 
     static final String PREFIX = "DAVIT-";
 
-    /** By table, the built-in chains that lead to the chain of the same name after the prefix. */
+    /** By table, the built-in chains that jump to the prefixed chain of the same name. */
     static final Map<String, Set<String>> HOOKS = new TreeMap<>(Map.of(
             "raw", Set.of("PREROUTING"),
             "nat", Set.of("PREROUTING", "OUTPUT", "POSTROUTING"),
@@ -36,7 +36,7 @@ final class IptablesChains {
         this.pods = String.join(",", traffic.podRanges());
     }
 
-    /** The rules by table and chain. */
+    /** Returns the rules by table and chain. */
     static Map<String, Map<String, List<String>>> of(Traffic traffic) {
         IptablesChains chains = new IptablesChains(traffic);
         traffic.ports().stream().filter(port -> !port.frontend().six()).forEach(chains::service);
@@ -61,7 +61,10 @@ final class IptablesChains {
         }
     }
 
-    /** kube-proxy has one range of pods, and iptables can't negate several. A reset, unlike ICMP, has no rate limit. */
+    /**
+     * Adapts a kube-proxy rule: kube-proxy assumes a single pod CIDR, and iptables cannot negate several. Rejects with
+     * a TCP reset, which unlike ICMP is not rate-limited.
+     */
     private String adapted(String rule) {
         String fromOthers = "! -s " + RuleFormat.PODS + " ";
         if (rule.startsWith(fromOthers)) {
@@ -102,7 +105,10 @@ final class IptablesChains {
         traffic.clusterIps().forEach(address -> add("filter", "SERVICES", "-d " + address + " -j DAVIT-REJECT"));
     }
 
-    /** An allowed packet returns. One that a block excepts goes on to the next chain, which has the allowances after that block. */
+    /**
+     * Adds the policy chains of an isolated pod. An allowed packet returns. A packet in an {@code except} block
+     * continues in the next chain, which holds the remaining allowances.
+     */
     private void isolate(Direction direction, String address, List<Allowance> allowed) {
         boolean ingress = direction == Direction.INGRESS;
         String peer = ingress ? "-s " : "-d ";
@@ -143,7 +149,7 @@ final class IptablesChains {
         return addresses.stream().filter(each -> !each.contains(":")).sorted().collect(Collectors.joining(","));
     }
 
-    /** Appends to a chain, whose name is given without the prefix. */
+    /** Appends rules to a chain, whose name is given without the prefix. */
     private void add(String table, String chain, String... rules) {
         tables.computeIfAbsent(table, any -> new LinkedHashMap<>())
                 .computeIfAbsent(PREFIX + chain, any -> new ArrayList<>())

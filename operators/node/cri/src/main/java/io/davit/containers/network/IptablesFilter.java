@@ -8,7 +8,10 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps {@link IptablesChains} in the kernel, with a jump to them at the head of each built-in chain. Each table changes in one step. */
+/**
+ * Programs {@link IptablesChains} into the kernel, with a jump to them at the head of each built-in chain. Each table
+ * is updated atomically.
+ */
 final class IptablesFilter implements PacketFilter {
 
     static final String SAVE = "iptables-save";
@@ -49,9 +52,9 @@ final class IptablesFilter implements PacketFilter {
     }
 
     /**
-     * The input of {@code iptables-restore --noflush} that leads to these chains.
+     * Returns the input for {@code iptables-restore --noflush} that produces these chains.
      *
-     * @param saved what {@code iptables-save} prints now
+     * @param saved the current output of {@code iptables-save}
      */
     static String script(Map<String, Map<String, List<String>>> wanted, String saved) {
         Map<String, List<String>> present = byTable(saved);
@@ -68,7 +71,10 @@ final class IptablesFilter implements PacketFilter {
         return String.join("\n", script);
     }
 
-    /** To declare a chain creates or empties it, and only an empty one can be deleted. */
+    /**
+     * Returns the commands for one table. Declaring a chain creates or flushes it, and only an empty chain can be
+     * deleted.
+     */
     private static List<String> changes(Set<String> hooks, Map<String, List<String>> wanted, List<String> present) {
         List<String> stale = present.stream()
                 .filter(line -> line.startsWith(":" + IptablesChains.PREFIX))

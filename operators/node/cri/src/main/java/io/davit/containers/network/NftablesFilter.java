@@ -4,7 +4,7 @@ import io.davit.containers.linux.Programs;
 import io.davit.network.service.ServiceRules;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps a {@link Ruleset} in the kernel. Each change is one transaction. */
+/** Programs a {@link Ruleset} into the kernel. Each update is one transaction. */
 final class NftablesFilter implements PacketFilter {
 
     private @Nullable Ruleset applied;
@@ -21,7 +21,7 @@ final class NftablesFilter implements PacketFilter {
         traffic.isolated().forEach(wanted::isolate);
         if (!wanted.isSameAs(applied)) {
             Ruleset before = applied;
-            applied = null; // after a failure the table is replaced as a whole
+            applied = null; // after a failure the entire table is replaced
             Programs.feed(wanted.script(before), "nft", "-f", "-");
             applied = wanted;
         }

@@ -19,8 +19,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Gives Services of type LoadBalancer the addresses of the ready nodes, whose rules then lead to the endpoints. A port belongs to the oldest Service that
- * asks for it.
+ * Assigns the addresses of the ready nodes to LoadBalancer Services; the nodes' rules then forward to the endpoints. If
+ * Services share a port, the oldest wins.
  */
 public final class NodeBalancer implements Controller {
 
@@ -30,7 +30,9 @@ public final class NodeBalancer implements Controller {
 
     private final Set<Integer> reserved;
 
-    /** @param reserved TCP ports that no Service may take from the nodes */
+    /**
+     * @param reserved the node TCP ports that Services may not use
+     */
     public NodeBalancer(Set<Integer> reserved) {
         this.reserved = reserved;
     }

@@ -48,10 +48,13 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps the node's network as the cluster's objects describe it. Rules and routes stay when the agent stops, so Services keep working. */
+/**
+ * Reconciles the node's network with the cluster's objects. Rules and routes survive a stop of the agent, so Services
+ * keep working.
+ */
 public final class NodeNetwork implements AutoCloseable {
 
-    /** What the controller reconciles for it. */
+    /** The key under which the controller reconciles the network. */
     public static final Key KEY = new Key(null, "network");
 
     private static final List<Class<? extends HasMetadata>> KINDS =
@@ -68,7 +71,7 @@ public final class NodeNetwork implements AutoCloseable {
     private final LiveNetwork live;
     private final Watched<NetworkPolicy> policies;
 
-    /** The addresses of this node's sandboxes by pod uid: they are known here before the pods' statuses have them. */
+    /** The addresses of this node's sandboxes by pod UID, which are known before they appear in the pods' status. */
     private final Map<String, String> assigned = new ConcurrentHashMap<>();
 
     private volatile String gateway = "";
@@ -78,7 +81,7 @@ public final class NodeNetwork implements AutoCloseable {
     private @Nullable Map<String, String> routes;
     private Instant checked = Instant.EPOCH;
 
-    /** To be called while the controller starts. */
+    /** Must be called during controller startup. */
     public NodeNetwork(Cluster cluster, NodeSettings settings, Cri cri) {
         this.cluster = cluster;
         this.settings = settings;
@@ -92,7 +95,7 @@ public final class NodeNetwork implements AutoCloseable {
         cluster.watch(Namespace.class, any -> policies.size() == 0 ? null : KEY);
     }
 
-    /** Removes the rules, routes and files of a node whose pods are gone. */
+    /** Removes the node's rules, routes and network files after its pods have been removed. */
     public static void remove(Cri cri) throws IOException {
         PacketFilter.removeAll();
         Routes.set(Map.of());
@@ -104,17 +107,17 @@ public final class NodeNetwork implements AutoCloseable {
         return live.state();
     }
 
-    /** Why pods cannot be connected. */
+    /** Returns why the pod network is not ready. */
     public Optional<String> problem() {
         return Optional.of(problem).filter(text -> !text.isEmpty());
     }
 
-    /** The address of the pods' DNS server. */
+    /** Returns the address of the pods' DNS server. */
     public String dnsAddress() {
         return gateway;
     }
 
-    /** Returns when policies hold for a new sandbox, so that no container runs without them. */
+    /** Blocks until NetworkPolicies are enforced for a new sandbox, so that no container runs without them. */
     public void admit(Pod pod, String address) {
         String uid = pod.getMetadata().getUid();
         if (!address.equals(assigned.put(uid, address)) && policies.size() > 0) {
@@ -127,7 +130,7 @@ public final class NodeNetwork implements AutoCloseable {
         }
     }
 
-    /** A pod's sandbox has given its address back. */
+    /** Records that a pod's sandbox has released its address. */
     public void release(String uid) {
         assigned.remove(uid);
     }
@@ -176,7 +179,10 @@ public final class NodeNetwork implements AutoCloseable {
         }
     }
 
-    /** A reload of the machine's firewall removes all tables, and a link that goes down takes its routes along. */
+    /**
+     * Detects lost state so that it is rewritten: a firewall reload removes all tables, and a link that goes down loses
+     * its routes.
+     */
     private void forgetWhatIsLost() {
         checked = cluster.now();
         routes = null;
@@ -251,7 +257,7 @@ public final class NodeNetwork implements AutoCloseable {
                         .build();
     }
 
-    /** An API server on loopback publishes no endpoint. */
+    /** Adds the relay as the endpoint of an API server on loopback, which publishes none. */
     private PortRules withRelay(PortRules port) {
         if (!port.frontend().key().equals(API_SERVER) || port.usable().any()) {
             return port;

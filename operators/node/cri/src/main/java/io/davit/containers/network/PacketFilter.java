@@ -3,10 +3,10 @@ package io.davit.containers.network;
 import io.davit.containers.linux.NodeException;
 import io.davit.containers.linux.Programs;
 
-/** The kernel's rules for Services and policies. Rules of others are never touched. */
+/** Programs the kernel's rules for Services and NetworkPolicies. Rules of other programs are never modified. */
 sealed interface PacketFilter permits NftablesFilter, IptablesFilter {
 
-    /** nftables, or iptables where the program or the kernel's part of it is missing. */
+    /** Returns the nftables backend, or the iptables backend if {@code nft} or kernel support is missing. */
     static PacketFilter ofMachine() {
         return works("nft", "list", "tables")
                         || Programs.find(IptablesFilter.RESTORE).isEmpty()
@@ -14,7 +14,7 @@ sealed interface PacketFilter permits NftablesFilter, IptablesFilter {
                 : new IptablesFilter();
     }
 
-    /** Removes the rules of both, since an earlier agent may have found the other one. */
+    /** Removes the rules of both backends, because an earlier agent may have used either. */
     static void removeAll() {
         if (works("nft", "list", "tables")) {
             NftablesFilter.remove();
@@ -33,9 +33,9 @@ sealed interface PacketFilter permits NftablesFilter, IptablesFilter {
         }
     }
 
-    /** Writes the rules, unless they are as they were last written. */
+    /** Writes the rules, unless they are unchanged since the last write. */
     void apply(Traffic traffic);
 
-    /** Has the next {@link #apply} write the rules again if somebody has removed them. */
+    /** Makes the next {@link #apply} rewrite the rules if they were removed externally. */
     void forgetIfLost();
 }

@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Gives each Node a {@code /24} of the cluster's range for its pods. */
+/** Allocates a {@code /24} pod CIDR from the cluster CIDR to each Node, like the node IPAM controller. */
 public final class PodRanges implements Controller {
 
     public static final String USUAL = "10.244.0.0/16";
@@ -30,7 +30,9 @@ public final class PodRanges implements Controller {
 
     private final Cidr range;
 
-    /** @throws IllegalArgumentException with what would be right */
+    /**
+     * @throws IllegalArgumentException if the range is invalid
+     */
     public PodRanges(String range) {
         Cidr parsed = Cidr.strict(range);
         if (parsed == null

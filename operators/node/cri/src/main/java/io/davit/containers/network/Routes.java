@@ -10,7 +10,10 @@ import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The node's address in its pods' range, and routes to the pods of other nodes. They carry a mark, so nothing of others is touched. */
+/**
+ * Manages the node's gateway address in its pod CIDR and the routes to other nodes' pods. They are tagged, so other
+ * routes are never modified.
+ */
 final class Routes {
 
     private static final Logger LOG = LoggerFactory.getLogger(Routes.class);
@@ -37,7 +40,11 @@ final class Routes {
         Programs.run("ip", "-4", "address", "flush", "dev", "lo", "label", LABEL);
     }
 
-    /** @param wanted the address of a node by its pods' range */
+    /**
+     * Sets the routes.
+     *
+     * @param wanted the node address for each pod CIDR
+     */
     static void set(Map<String, String> wanted) {
         Map<String, String> present = new HashMap<>();
         Programs.run("ip", "-4", "route", "show", "table", "all", "proto", PROTOCOL)

@@ -31,9 +31,9 @@ final class Ruleset {
     private final Map<String, List<String>> objects = new LinkedHashMap<>();
 
     /**
-     * @param gateway the node's address in its pods' range, where DNS answers
-     * @param podRanges of all nodes
-     * @param clusterIps of all Services
+     * @param gateway the node's address in its pod CIDR, where DNS is served
+     * @param podRanges the pod CIDRs of all nodes
+     * @param clusterIps the cluster IPs of all Services
      */
     Ruleset(String gateway, Collection<String> podRanges, Collection<String> clusterIps, ServiceRules services) {
         collection("set pod-ranges", "ipv4_addr; flags interval; auto-merge", podRanges);
@@ -88,9 +88,10 @@ final class Ruleset {
     }
 
     /**
-     * Only forwarded packets are filtered, so nothing comes between a pod and its own node.
+     * Adds the NetworkPolicy rules. Only forwarded packets are filtered, so traffic between a pod and its node is
+     * always allowed.
      *
-     * @param pods what is allowed for the isolated pods of this node, by address
+     * @param pods the allowances of this node's isolated pods, by address
      */
     void isolate(Direction direction, Map<String, List<Allowance>> pods) {
         String peer = direction == Direction.INGRESS ? "ip saddr " : "ip daddr ";
@@ -126,9 +127,10 @@ final class Ruleset {
     }
 
     /**
-     * The transaction for {@code nft -f} that leads here. From a known state, the clients that session affinity remembers are kept.
+     * Returns the {@code nft -f} transaction that produces this ruleset. An update from a known state preserves session
+     * affinity.
      *
-     * @param before null to replace whatever the table holds
+     * @param before the current ruleset, or null to replace the entire table
      */
     String script(@Nullable Ruleset before) {
         StringBuilder script = new StringBuilder("add table " + TABLE + "\n");
@@ -150,7 +152,7 @@ final class Ruleset {
         return other != null && objects.equals(other.objects);
     }
 
-    /** The timeout of a set cannot be changed, so it is part of the name. */
+    /** Returns the name of an affinity set. It includes the timeout, because a set's timeout is immutable. */
     private static String affinity(String name, int seconds) {
         return "set " + name + "/" + seconds;
     }

@@ -8,13 +8,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a node's packet filter has to do, for IPv4.
+ * The desired IPv4 state of a node's packet filter.
  *
- * @param gateway the node's address in its pods' range, where DNS answers
- * @param podRanges of all nodes
- * @param clusterIps of all Services
- * @param ports of all Services
- * @param isolated what is allowed for the pods of this node that a policy isolates, by their addresses
+ * @param gateway the node's address in its pod CIDR, where DNS is served
+ * @param podRanges the pod CIDRs of all nodes
+ * @param clusterIps the cluster IPs of all Services
+ * @param ports the ports of all Services
+ * @param isolated the allowances of this node's isolated pods, by address
  */
 record Traffic(
         String gateway,

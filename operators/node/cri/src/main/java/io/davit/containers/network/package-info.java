@@ -1,4 +1,4 @@
-/** The network of pods: their addresses, routes, Services and policies. */
+/** Pod networking: addresses, routes, Services and NetworkPolicies. */
 @NullMarked
 package io.davit.containers.network;
 

@@ -26,12 +26,16 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Runs the probes and lifecycle hooks of one container. Each returns what went wrong, or nothing. */
+/**
+ * Runs the probes and lifecycle hooks of one container. Each method returns the failure message, or empty on success.
+ */
 record Actions(Cri cri, Container container, String id, String podAddress) {
 
     private static final int LONGEST_RESPONSE = 10 * 1024;
 
-    /** @throws CriException if the runtime cannot be asked, which says nothing about the container */
+    /**
+     * @throws CriException if the runtime is unavailable, which does not count as a probe failure
+     */
     Optional<String> probe(Probe probe) {
         Duration timeout = Duration.ofSeconds(Objects.requireNonNullElse(probe.getTimeoutSeconds(), 1));
         try {
@@ -98,7 +102,10 @@ record Actions(Cri cri, Container container, String id, String podAddress) {
         }
     }
 
-    /** On a socket of its own: the JDK's HTTP clients refuse a {@code Host} header and keep connections open. */
+    /**
+     * Sends a GET over a raw socket, because the JDK's HTTP clients reject a {@code Host} header and keep connections
+     * open.
+     */
     private int get(HTTPGetAction action, Duration timeout) throws IOException {
         try (Socket plain = connect(action.getHost(), action.getPort(), timeout);
                 Socket socket = "HTTPS".equals(action.getScheme())
@@ -119,7 +126,7 @@ record Actions(Cri cri, Container container, String id, String podAddress) {
         }
     }
 
-    /** Reads a short response to its end: servers log an error if it is cut off. */
+    /** Drains a short response, because servers log an error if the connection is closed early. */
     private static void finish(InputStream response) {
         try {
             response.readNBytes(LONGEST_RESPONSE);

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 /** Logs, exec, attach, port forwarding and usage of real containers. */
 final class CriAccess implements PodAccess {
 
-    /** Rates over a shorter time would be noise. */
+    /** The shortest window for CPU rates; shorter ones are too noisy. */
     private static final Duration SHORTEST_WINDOW = Duration.ofSeconds(1);
 
     private static final String MACHINE = "";
@@ -80,7 +80,7 @@ final class CriAccess implements PodAccess {
         }
     }
 
-    /** Processor time is the mean since the last call, or since the container's start. */
+    /** Returns the current usage. CPU is averaged since the last call, or since the container started. */
     @Override
     public synchronized Usage usage() {
         Instant now = clock.instant();

@@ -28,7 +28,7 @@ import java.util.concurrent.Executors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs containers on a CRI runtime. Calls for pods of one name never overlap. Closing it stops no container. */
+/** Runs containers on a CRI runtime. Calls for the same pod name never overlap. Closing it does not stop containers. */
 public final class CriRuntime implements ContainerRuntime, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(CriRuntime.class);
@@ -43,7 +43,7 @@ public final class CriRuntime implements ContainerRuntime, AutoCloseable {
     private final Relist relist;
     private final Map<Owner, RunningPod> pods = new ConcurrentHashMap<>();
 
-    /** The pods of which the node may have something. */
+    /** The pods that may have containers or files on the node. */
     private final Set<Owner> known = ConcurrentHashMap.newKeySet();
 
     private final Set<Owner> finished = ConcurrentHashMap.newKeySet();
@@ -59,7 +59,7 @@ public final class CriRuntime implements ContainerRuntime, AutoCloseable {
         known.addAll(node.directory().owners());
     }
 
-    /** Begins to watch the runtime, once the cluster's pods are known. */
+    /** Starts watching the runtime. Call it once the pod cache has synced. */
     public void begin() {
         known.forEach(this::notice);
         var _ = background.submit(() -> {
@@ -74,7 +74,7 @@ public final class CriRuntime implements ContainerRuntime, AutoCloseable {
         repeat("remove unused images", () -> pulled.collect(node.cluster().now()));
     }
 
-    /** The id without the runtime's name. */
+    /** Strips the runtime's prefix from a container ID. */
     static String bare(String id) {
         return id.substring(id.lastIndexOf('/') + 1);
     }
@@ -129,7 +129,7 @@ public final class CriRuntime implements ContainerRuntime, AutoCloseable {
         return of(pod).stop(pod, container, id, deadline);
     }
 
-    /** Of a container whose start is not reported yet. */
+    /** Returns the ID of a container whose start has not been reported yet. */
     private String latest(Pod pod, Container container) {
         return cri.containers(pod.getMetadata().getUid()).stream()
                 .filter(each -> each.name().equals(container.getName()))
@@ -137,12 +137,15 @@ public final class CriRuntime implements ContainerRuntime, AutoCloseable {
                 .reduce("missing", (earlier, later) -> later);
     }
 
-    /** Records the Events of containers that have started. They wait for this, so that the start and its status have the machine to themselves. */
+    /**
+     * Records the Events of started containers. They are deferred until now so that they do not delay the start and its
+     * status update.
+     */
     public void recordStarts(Pod pod) {
         Optional.ofNullable(pods.get(Owner.of(pod))).ifPresent(each -> each.recordStarts(pod));
     }
 
-    /** Kills what still runs of a pod that has ended, and frees its address and volumes. Its logs stay. */
+    /** Kills the remaining containers of a terminated pod and releases its address and volumes. Logs are kept. */
     public void finish(Pod pod) throws IOException {
         Owner owner = Owner.of(pod);
         known.add(owner);
@@ -156,9 +159,9 @@ public final class CriRuntime implements ContainerRuntime, AutoCloseable {
     }
 
     /**
-     * Removes everything of the former pods of a name.
+     * Removes everything that earlier pods with this name left behind.
      *
-     * @param current the uid of the pod that has the name now; empty if there is none
+     * @param current the UID of the current pod with this name; empty if there is none
      */
     public void removeOthers(Key name, String current) throws IOException {
         for (Owner owner : List.copyOf(known)) {

@@ -1,11 +1,11 @@
 package io.davit.containers.pods;
 
-/** Names of images. */
+/** Normalizes image references. */
 public final class ImageName {
 
     private ImageName() {}
 
-    /** With the registry and the tag that a short name stands for: {@code docker.io/library/nginx:latest} for {@code nginx}. */
+    /** Adds the default registry and tag: {@code nginx} becomes {@code docker.io/library/nginx:latest}. */
     public static String qualified(String name) {
         int slash = name.indexOf('/');
         String first = slash < 0 ? "" : name.substring(0, slash);

@@ -19,19 +19,22 @@ import java.time.format.DateTimeParseException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The log of one run of a container, with lines such as {@code 2026-01-31T10:00:00.123456789Z stdout F text}; {@code P} marks a part of a line. */
+/**
+ * The CRI log file of one container instance, with lines such as {@code 2026-01-31T10:00:00.123456789Z stdout F text}.
+ * {@code P} marks a partial line.
+ */
 record LogFile(Path path) {
 
     private static final long LARGEST = 10 << 20;
     private static final int LONGEST_LINE = 1 << 20;
     private static final int END_CHARACTERS = 2048;
 
-    /** Gets the lines. */
+    /** Receives log lines. */
     private interface Sink {
         void line(Instant time, String text) throws IOException;
     }
 
-    /** Reads from the oldest line on, and follows the log across rotations for as long as the reader wants. */
+    /** Reads from the oldest line, and follows the log across rotations until the reader stops. */
     void read(LogLines lines) throws IOException, InterruptedException {
         try (Reader reader = new Reader(lines::line)) {
             for (Optional<Instant> until = lines.next(); until.isPresent(); until = lines.next()) {
@@ -41,7 +44,7 @@ record LogFile(Path path) {
         }
     }
 
-    /** The last lines, for a termination message. */
+    /** Returns the last lines, for a termination message. */
     String end() throws IOException {
         StringBuilder end = new StringBuilder();
         try (Reader reader = new Reader((time, text) ->
@@ -52,7 +55,7 @@ record LogFile(Path path) {
         return end.toString();
     }
 
-    /** Moves a file of over 10 MiB aside, in place of the one before, and has the runtime begin a new one. */
+    /** Rotates a file larger than 10 MiB, replacing the previous rotation, and makes the runtime reopen the log. */
     void rotate(Runnable reopen) throws IOException {
         if (Files.exists(path) && Files.size(path) > LARGEST) {
             Files.move(path, rotated(), StandardCopyOption.ATOMIC_MOVE);
@@ -86,7 +89,7 @@ record LogFile(Path path) {
             open(rotated());
         }
 
-        /** Up to the present end. */
+        /** Reads up to the current end of the log. */
         void readOn() throws IOException {
             Object current = identity(path);
             drain();
@@ -96,7 +99,7 @@ record LogFile(Path path) {
             }
         }
 
-        /** Tells a last line that has no end, such as the output of {@code printf}. */
+        /** Emits a last line that has no newline, such as the output of {@code printf}. */
         void finish() throws IOException {
             if (line.size() > 0) {
                 tell();
@@ -120,7 +123,7 @@ record LogFile(Path path) {
             }
         }
 
-        /** Stops at the size that it finds, or it would never finish with a container that writes faster. */
+        /** Reads only up to the current size; otherwise it might never catch up with a fast writer. */
         private void drain() throws IOException {
             FileChannel from = file;
             long size = from == null ? 0 : from.size();
@@ -157,7 +160,7 @@ record LogFile(Path path) {
             try {
                 sink.line(Instant.parse(time), text);
             } catch (DateTimeParseException e) {
-                // what a crash of the runtime has left of a line
+                // a line truncated by a runtime crash
             }
         }
 

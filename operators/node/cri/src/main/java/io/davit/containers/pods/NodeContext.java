@@ -10,9 +10,9 @@ import io.fabric8.kubernetes.api.model.Quantity;
 import java.util.Map;
 
 /**
- * What all pods of a node share.
+ * The state that all pods of a node share.
  *
- * @param cgroupParent of all sandboxes, in the form of the runtime's cgroup driver
+ * @param cgroupParent the parent cgroup of all sandboxes, in the format of the runtime's cgroup driver
  */
 public record NodeContext(
         Cluster cluster,

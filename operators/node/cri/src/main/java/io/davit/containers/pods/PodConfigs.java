@@ -28,10 +28,10 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Describes a pod's sandbox and containers to the runtime, and creates the files that they mount. */
+/** Builds the CRI configurations of a pod's sandbox and containers, and creates the files that they mount. */
 final class PodConfigs {
 
-    /** The annotation with the image as the spec named it. */
+    /** The annotation that holds the image name from the pod spec. */
     static final String IMAGE = "davit.io/image";
 
     private static final long CPU_PERIOD = 100_000;
@@ -48,7 +48,7 @@ final class PodConfigs {
         this.security = new Security(pod, node.settings().directory().resolve("seccomp"));
     }
 
-    /** A {@code PodSandboxConfig}. */
+    /** Returns the {@code PodSandboxConfig}. */
     Message sandbox(int attempt) {
         ObjectMeta meta = pod.getMetadata();
         PodNames names = new PodNames(pod);
@@ -88,7 +88,7 @@ final class PodConfigs {
                                 .map(3, security.sysctls())); // linux
     }
 
-    /** A {@code ContainerConfig}. */
+    /** Returns the {@code ContainerConfig}. */
     Message container(Container container, int attempt, Cri.Image image, PodVolumes volumes) {
         Environment environment = Environment.of(
                 node.cluster().api(), pod, container, node.network().state().services(), node.allocatable());
@@ -116,7 +116,7 @@ final class PodConfigs {
                 .message(15, linux); // linux
     }
 
-    /** The file that a run of a container writes its termination message to. */
+    /** Returns the termination message file of a container instance. */
     static Path terminationLog(Path podDirectory, String container, int attempt) {
         return podDirectory.resolve("containers").resolve(container).resolve(attempt + ".message");
     }
@@ -176,7 +176,7 @@ final class PodConfigs {
                 .text(4, port.getHostIP());
     }
 
-    /** Of an ephemeral container. */
+    /** Returns the target container of an ephemeral container. */
     private String target(Container container) {
         return pod.getSpec().getEphemeralContainers().stream()
                 .filter(each -> each.getName().equals(container.getName()) && each.getTargetContainerName() != null)
@@ -187,7 +187,7 @@ final class PodConfigs {
                 .orElse("");
     }
 
-    /** A {@code LinuxContainerResources}. Limits of the whole pod hold for each container that has none. */
+    /** Returns the {@code LinuxContainerResources}. Pod-level limits apply to each container that has none. */
     private Message resources(Container container) {
         ResourceRequirements own = Objects.requireNonNullElseGet(container.getResources(), ResourceRequirements::new);
         Map<String, Long> requests = Requests.amounts(own.getRequests());
@@ -207,7 +207,7 @@ final class PodConfigs {
                 .number(10, memory); // memory_swap_limit_in_bytes: no swap
     }
 
-    /** The less of the node's memory a container has requested, the sooner the kernel kills it. */
+    /** Returns the OOM score adjustment: the smaller a container's memory request, the sooner the kernel kills it. */
     private long oomScore(long requested) {
         return switch (String.valueOf(pod.getStatus().getQosClass())) {
             case "Guaranteed" -> -997;

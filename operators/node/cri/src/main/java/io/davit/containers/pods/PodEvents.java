@@ -3,7 +3,7 @@ package io.davit.containers.pods;
 import io.davit.operator.runtime.event.EventRecorder;
 import io.fabric8.kubernetes.api.model.Pod;
 
-/** Records the Events about a pod, as kubelet. */
+/** Records Events for a pod, with kubelet as their source. */
 record PodEvents(EventRecorder recorder, Pod pod) {
 
     void normal(String reason, String message) {

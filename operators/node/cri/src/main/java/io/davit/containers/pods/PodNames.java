@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A pod's host name, hosts file and resolver.
+ * Builds a pod's host name, hosts file and resolver configuration.
  *
  * @see <a href="https://kubernetes.io/docs/concepts/services-networking/dns-pod-service/">DNS for Services and Pods</a>
  */
@@ -23,7 +23,7 @@ record PodNames(Pod pod) {
     private static final int LONGEST = 63;
     private static final int MOST_SERVERS = 3;
 
-    /** Empty in the node's network, where the node's name holds. */
+    /** Returns the host name; empty for a {@code hostNetwork} pod, which uses the node's. */
     String hostname() {
         if (Addresses.sharesNodesNetwork(pod)) {
             return "";
@@ -81,7 +81,10 @@ record PodNames(Pod pod) {
                 List.copyOf(options.values()));
     }
 
-    /** A pod cannot reach a resolver on the node's loopback, such as systemd's, but the node's DNS server forwards to it. */
+    /**
+     * Replaces loopback resolvers, such as systemd-resolved, which a pod cannot reach, with the node's DNS server,
+     * which forwards to them.
+     */
     private static ResolvConf reachable(ResolvConf node, String server) {
         return new ResolvConf(
                 node.servers().stream()

@@ -18,7 +18,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Probes one run of a container, each probe in a virtual thread.
+ * Runs the probes of one container instance, each in a virtual thread.
  *
  * @see <a href="https://kubernetes.io/docs/concepts/workloads/pods/probes/">Probes</a>
  */
@@ -26,13 +26,13 @@ final class Probes implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Probes.class);
 
-    /** What becomes of the results. */
+    /** Receives probe results. */
     interface Listener {
         void failed(String probe, String output);
 
         void changed();
 
-        /** The container has to be killed. */
+        /** Called when a failed probe requires the container to be killed. */
         void unhealthy(String name, Probe probe);
     }
 
@@ -46,7 +46,9 @@ final class Probes implements AutoCloseable {
     private volatile boolean ready;
     private volatile boolean closed;
 
-    /** @param reported the container's last status: what has passed before a restart of the agent still holds */
+    /**
+     * @param reported the container's last status, so that probe results survive a restart of the agent
+     */
     Probes(
             Container container,
             ContainerStatus reported,
@@ -102,7 +104,11 @@ final class Probes implements AutoCloseable {
         });
     }
 
-    /** @param verdict gets each result that has reached its threshold, and says whether to go on */
+    /**
+     * Runs a probe periodically.
+     *
+     * @param verdict receives each result that reaches its threshold, and returns whether to continue
+     */
     private synchronized void follow(String name, @Nullable Probe probe, Predicate<Boolean> verdict) {
         if (probe != null && !closed) {
             threads.add(Thread.ofVirtual().name("probe").start(() -> {

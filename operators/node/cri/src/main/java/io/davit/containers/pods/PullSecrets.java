@@ -22,7 +22,7 @@ final class PullSecrets {
 
     private PullSecrets() {}
 
-    /** The {@code AuthConfig} of the first Secret that has an entry for the image. */
+    /** Returns the {@code AuthConfig} of the first Secret that has an entry for the image. */
     static Optional<Message> find(ApiClient api, Pod pod, String image) {
         return pod.getSpec().getImagePullSecrets().stream()
                 .flatMap(name ->
@@ -32,7 +32,7 @@ final class PullSecrets {
                 .map(PullSecrets::auth);
     }
 
-    /** The entry whose registry and path are the longest prefix of the image's name. */
+    /** Returns the entry whose registry and path are the longest prefix of the image name. */
     static Optional<JsonNode> entry(Secret secret, String image) {
         String name = ImageName.qualified(image);
         JsonNode entries = secret.getData().containsKey(".dockercfg")
@@ -44,7 +44,9 @@ final class PullSecrets {
                 .map(Map.Entry::getValue);
     }
 
-    /** After a bare host, a colon begins a port: that is another registry. */
+    /**
+     * Returns whether the scope covers the image. A host followed by a port is a different registry than the bare host.
+     */
     private static boolean isUnder(String image, String scope, String next) {
         return image.startsWith(scope + next) && (next.equals("/") || scope.contains("/"));
     }

@@ -16,7 +16,10 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The images that the agent has pulled, as one empty file each. Only these are ever removed: a loaded image may exist nowhere else. */
+/**
+ * Tracks the images that the agent pulled, with one marker file each. Only these are garbage collected, because a
+ * loaded image may exist nowhere else.
+ */
 final class PulledImages {
 
     private static final Logger LOG = LoggerFactory.getLogger(PulledImages.class);
@@ -40,7 +43,7 @@ final class PulledImages {
         }
     }
 
-    /** When the images' file system is 85% full, removes unused ones, the oldest first, until it is 80% full. */
+    /** Removes unused images, oldest first, when the image file system is 85% full, until it is 80% full. */
     void collect(Instant now) throws IOException {
         if (Files.isDirectory(directory)) {
             FileStore disk = Files.getFileStore(cri.imageDirectory());
@@ -61,7 +64,7 @@ final class PulledImages {
         }
     }
 
-    /** Those to remove in order to free so many bytes. */
+    /** Returns the images to remove to free the given number of bytes. */
     List<Cri.Image> unused(List<Cri.Image> all, Set<String> inUse, long bytes, Instant now) {
         ToLongFunction<Cri.Image> pulledAt =
                 image -> directory.resolve(image.id()).toFile().lastModified();

@@ -17,7 +17,10 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** Gets the images of one pod. Pulls run in the background, and failed ones are repeated after 10, 20, 40 seconds and so on, up to five minutes. */
+/**
+ * Pulls the images of one pod in the background. Failed pulls are retried with exponential backoff, from 10 seconds to
+ * five minutes.
+ */
 final class Pulls {
 
     private static final Duration FIRST_PAUSE = Duration.ofSeconds(10);
@@ -40,7 +43,10 @@ final class Pulls {
         this.pulled = pulled;
     }
 
-    /** Goes on with the image once it is there; until then, says why the container waits. {@code events} takes a reason and a message. */
+    /**
+     * Calls {@code then} once the image is present; until then, returns why the container is waiting. {@code events}
+     * receives a reason and a message.
+     */
     Start with(
             Pod pod,
             Container container,

@@ -17,7 +17,10 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Asks the runtime what it has, and reports the pods of which something has changed. containerd 1.x has no events for that. */
+/**
+ * Polls the runtime and reports the pods that changed, like kubelet's pod lifecycle event generator (PLEG). containerd
+ * 1.x has no container events.
+ */
 final class Relist {
 
     private static final Logger LOG = LoggerFactory.getLogger(Relist.class);
@@ -32,19 +35,21 @@ final class Relist {
     private Map<Owner, Set<Object>> last = Map.of();
     private boolean failing;
 
-    /** @param recovered is run when the runtime answers again */
+    /**
+     * @param recovered called when the runtime becomes available again
+     */
     Relist(Cri cri, Consumer<Owner> changed, Runnable recovered) {
         this.cri = cri;
         this.changed = changed;
         this.recovered = recovered;
     }
 
-    /** Looks more often for a second, because a container was started that may end at once. */
+    /** Polls faster for a second, because a container that just started may exit immediately. */
     void hurry() {
         hurry.release();
     }
 
-    /** Until the thread is interrupted. */
+    /** Polls until the thread is interrupted. */
     void run() throws InterruptedException {
         for (int fast = 0; ; ) {
             compare();

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What the agent does in the background for one run of a container: probing it, and stopping it. */
+/** The background tasks of one container instance: probing it and stopping it. */
 final class RunningContainer implements Probes.Listener, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(RunningContainer.class);
@@ -46,7 +46,7 @@ final class RunningContainer implements Probes.Listener, AutoCloseable {
                 Objects.requireNonNullElse(pod.getStatus().getPodIP(), ""));
     }
 
-    /** Probing begins with the first call. */
+    /** Returns the container's state. The first call starts the probes. */
     synchronized ContainerRuntime.Running state(ContainerStatus reported) {
         if (probes == null && stopping.isEmpty()) {
             probes = new Probes(container, reported, actions::probe, this, node.cluster()::now);
@@ -60,7 +60,7 @@ final class RunningContainer implements Probes.Listener, AutoCloseable {
                 Optional.empty());
     }
 
-    /** Returns when the hook has run. A container whose hook fails is stopped. */
+    /** Runs the {@code postStart} hook and waits for it. The container is stopped if the hook fails. */
     void postStart() throws InterruptedException {
         LifecycleHandler hook = container.getLifecycle() == null
                 ? null
@@ -71,7 +71,7 @@ final class RunningContainer implements Probes.Listener, AutoCloseable {
         }
     }
 
-    /** Stops it while its pod goes on. */
+    /** Stops the container while its pod keeps running. */
     synchronized void restart(String message, @Nullable Long graceSeconds) {
         if (stopping.isEmpty()) {
             long grace = graceSeconds != null
@@ -81,7 +81,10 @@ final class RunningContainer implements Probes.Listener, AutoCloseable {
         }
     }
 
-    /** Begins to stop it, unless that is under way with the same or an earlier deadline. The pod is woken when it has ended. */
+    /**
+     * Starts stopping the container, unless it is already stopping with the same or an earlier deadline. The pod is
+     * requeued when it exits.
+     */
     synchronized void stop(String message, Instant by) {
         if (by.isBefore(deadline)) {
             boolean first = stopping.isEmpty();

@@ -41,12 +41,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One pod on the runtime. Every step first looks at what the runtime has, so it can be repeated after a crash of either side; nothing here needs to outlive
- * the process.
+ * One pod on the runtime. Each step first reads the runtime's state, so it can be repeated after a crash of either side
+ * and nothing needs to be persisted.
  */
 final class RunningPod implements AutoCloseable {
 
-    /** The current run of a container, and the one before for {@code kubectl logs --previous}. */
+    /** Keeps the current container instance, and the previous one for {@code kubectl logs --previous}. */
     private static final int KEPT_RUNS = 2;
 
     private static final int LONGEST_MESSAGE = 4096;
@@ -59,24 +59,24 @@ final class RunningPod implements AutoCloseable {
     private final Pulls pulls;
     private final Map<String, RunningContainer> running = new ConcurrentHashMap<>();
 
-    /** The pod whose volumes are set up, as it was last seen. */
+    /** The last seen state of the pod, once its volumes are set up. */
     private volatile @Nullable Pod mounted;
 
     private @Nullable SandboxItem sandbox;
     private List<SandboxItem> sandboxes = List.of();
     private List<ContainerItem> containers = List.of();
 
-    /** Reasons and messages of Events that are yet to be recorded. */
+    /** The reasons and messages of Events that are not recorded yet. */
     private final Queue<Map.Entry<String, String>> starts = new ArrayDeque<>();
 
-    /** What the runtime said of containers as they started, by id. The first look follows at once, and need not ask again. */
+    /** The status of just-started containers by ID, which saves a runtime call in the sync that follows immediately. */
     private final Map<String, ContainerDetails> justStarted = new HashMap<>();
 
     private boolean isNew;
 
     /**
-     * @param scheme what the ids in a status begin with, such as {@code containerd://}
-     * @param isNew whether the node is known to have nothing of the pod
+     * @param scheme the prefix of container IDs in a status, such as {@code containerd://}
+     * @param isNew whether the pod is known to have no state on the node
      */
     RunningPod(NodeContext node, PulledImages pulled, String scheme, boolean isNew) {
         this.isNew = isNew;
@@ -87,7 +87,10 @@ final class RunningPod implements AutoCloseable {
         this.pulls = new Pulls(node, pulled);
     }
 
-    /** Volumes come first. Only the token is fetched while the sandbox starts: it takes two requests, and no container runs before it is there. */
+    /**
+     * Sets up the volumes, then the sandbox. The token takes two requests, so it is fetched while the sandbox starts;
+     * no container runs without it.
+     */
     Sandbox sandbox(Pod pod) {
         if (mounted != null) {
             mounted = pod;
@@ -210,7 +213,9 @@ final class RunningPod implements AutoCloseable {
         }
     }
 
-    /** Whether it never ran because the agent, the runtime or its sandbox went away during its start. */
+    /**
+     * Returns whether the container never ran because the agent, the runtime or its sandbox stopped during its start.
+     */
     private static boolean wasInterrupted(ContainerDetails details) {
         return details.started().equals(Instant.EPOCH)
                 && details.phase() != Phase.RUNNING
@@ -258,7 +263,7 @@ final class RunningPod implements AutoCloseable {
                 return new Refused("RunContainerError", String.valueOf(e.getMessage()));
             }
             recordStarts(pod);
-            node.events(pod).warning("Failed", "Error: " + e.getMessage()); // it has ended with StartError
+            node.events(pod).warning("Failed", "Error: " + e.getMessage()); // it has terminated with StartError
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -273,7 +278,7 @@ final class RunningPod implements AutoCloseable {
                 details.started().equals(Instant.EPOCH) ? details.created() : details.started());
     }
 
-    /** After a new run has been added to those that were listed. */
+    /** Removes old container instances after a new one was created. */
     private void removeOldRuns(Pod pod, Container container) {
         List<ContainerItem> before = runs(container);
         for (ContainerItem old : before.subList(0, Math.max(0, before.size() - (KEPT_RUNS - 1)))) {
@@ -313,7 +318,7 @@ final class RunningPod implements AutoCloseable {
         return run.state(reported);
     }
 
-    /** An end in the future while it still runs. */
+    /** Stops the container. While it is still running, the result has a time in the future. */
     Ended stop(Pod pod, Container container, String id, Instant deadline) {
         Instant now = node.cluster().now();
         ContainerDetails details = cri.container(id).orElse(null);
@@ -361,7 +366,7 @@ final class RunningPod implements AutoCloseable {
         return running.computeIfAbsent(id, any -> new RunningContainer(node, pod, container, id));
     }
 
-    /** From any thread. */
+    /** Refreshes the pod's volumes. Thread-safe. */
     void refreshVolumes(Sources sources) {
         Pod pod = mounted;
         if (pod != null) {
@@ -370,7 +375,7 @@ final class RunningPod implements AutoCloseable {
         }
     }
 
-    /** Ends the background work; the containers go on. */
+    /** Stops the background tasks. The containers keep running. */
     @Override
     public void close() {
         volumes.close();

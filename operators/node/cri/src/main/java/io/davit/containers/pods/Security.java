@@ -22,7 +22,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Translates security contexts. Settings of a container win over those of its pod. */
+/** Translates security contexts to CRI. Container settings override pod settings. */
 public final class Security {
 
     private static final int POD = 0;
@@ -30,7 +30,7 @@ public final class Security {
     private static final int NODE = 2;
     private static final int TARGET = 3;
 
-    /** What {@code procMount: Default} means; the runtime has no default of its own. */
+    /** The masked paths of {@code procMount: Default}; the runtime has no default of its own. */
     private static final List<String> MASKED = List.of(
             "/proc/asound",
             "/proc/acpi",
@@ -74,7 +74,7 @@ public final class Security {
         this.profiles = profiles;
     }
 
-    /** A {@code LinuxSandboxSecurityContext}. */
+    /** Returns the {@code LinuxSandboxSecurityContext}. */
     public Message ofSandbox() {
         if (Boolean.FALSE.equals(spec.getHostUsers())) {
             throw new NodeException("hostUsers: false is not supported by this node");
@@ -103,10 +103,10 @@ public final class Security {
     }
 
     /**
-     * A {@code LinuxContainerSecurityContext}.
+     * Returns the {@code LinuxContainerSecurityContext}.
      *
-     * @param target the id of the container whose processes it sees; empty for none
-     * @throws NodeException if it would run as root although it must not
+     * @param target the ID of the container whose PID namespace it joins; empty for none
+     * @throws NodeException if the container would violate {@code runAsNonRoot}
      */
     public Message of(Container container, Cri.Image image, String target) {
         SecurityContext own = own(container);

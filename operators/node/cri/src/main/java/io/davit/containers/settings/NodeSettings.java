@@ -8,12 +8,12 @@ import java.util.Optional;
  * The settings of a node.
  *
  * @param address the node's IPv4 address
- * @param directory absolute, for the pods' files
- * @param socket of the container runtime
- * @param listening where the API server reaches the agent
- * @param resolvConf names the DNS servers for names outside the cluster
- * @param cgroupRoot under which the cgroup {@code kubepods} is made
- * @param staticPods a directory of pod manifests
+ * @param directory the absolute path of the directory for pod files
+ * @param socket the container runtime's socket
+ * @param listening the address at which the API server reaches the agent
+ * @param resolvConf the file that lists the upstream DNS servers
+ * @param cgroupRoot the parent of the {@code kubepods} cgroup
+ * @param staticPods a directory of static pod manifests
  */
 public record NodeSettings(
         String name,

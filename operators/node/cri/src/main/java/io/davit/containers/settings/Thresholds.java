@@ -6,9 +6,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Hard eviction thresholds, in the form of kubelet's {@code --eviction-hard}.
+ * Hard eviction thresholds, in the format of kubelet's {@code --eviction-hard}.
  *
- * @param least by signal, a quantity or a percentage
+ * @param least the minimum available quantity or percentage, by eviction signal
  */
 public record Thresholds(Map<String, String> least) {
 
@@ -16,7 +16,9 @@ public record Thresholds(Map<String, String> least) {
     public static final String DISK = "nodefs.available";
     public static final String USUAL = MEMORY + "<100Mi," + DISK + "<10%";
 
-    /** @throws IllegalArgumentException with what would be right */
+    /**
+     * @throws IllegalArgumentException if the thresholds are invalid
+     */
     public static Thresholds parse(String text) {
         Map<String, String> least = new HashMap<>();
         for (String each : text.isBlank() ? new String[0] : text.split(",")) {
@@ -31,7 +33,7 @@ public record Thresholds(Map<String, String> least) {
         return new Thresholds(Map.copyOf(least));
     }
 
-    /** How many bytes of the capacity must stay available. */
+    /** Returns how many bytes of the capacity must remain available. */
     public long bytes(String signal, long capacity) {
         String amount = least.getOrDefault(signal, "0");
         return amount.endsWith("%")

@@ -1,4 +1,4 @@
-/** What a node is told when it starts. */
+/** The startup configuration of a node. */
 @NullMarked
 package io.davit.containers.settings;
 

@@ -19,8 +19,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replaces all files of a volume at once, in kubelet's layout, which programs that watch their configuration rely on: the files are in a directory named after
- * the time, {@code ..data} is a link to it, and each visible name is a link through {@code ..data}.
+ * Replaces all files of a volume atomically, in the layout of kubelet's atomic writer, which programs that watch their
+ * configuration rely on: the files are in a timestamped directory, {@code ..data} links to it, and each visible name
+ * links through {@code ..data}.
  */
 final class AtomicFiles {
 
@@ -38,7 +39,11 @@ final class AtomicFiles {
         }
     }
 
-    /** @param group that owns the files and may read them */
+    /**
+     * Writes the files.
+     *
+     * @param group the group that owns and may read the files
+     */
     static void write(Path volume, Map<String, Content> files, @Nullable Long group, Instant now) throws IOException {
         Path version = Files.createDirectory(volume.resolve(NAME.format(now)));
         Set<String> visible = new HashSet<>();
@@ -60,7 +65,7 @@ final class AtomicFiles {
         }
         try (Stream<Path> all = Files.walk(version)) {
             for (Path directory : all.filter(Files::isDirectory).toList()) {
-                Files.setAttribute(directory, "unix:mode", 0755); // whatever the agent's umask is
+                Files.setAttribute(directory, "unix:mode", 0755); // regardless of the agent's umask
             }
         }
         Path next = volume.resolve("..data_tmp");
@@ -75,7 +80,7 @@ final class AtomicFiles {
         removeStale(volume, version, visible);
     }
 
-    /** Other entries are the mount points of volumes inside this one. */
+    /** Removes old versions and stale links. Other entries are mount points of nested volumes and are kept. */
     private static void removeStale(Path volume, Path version, Set<String> visible) throws IOException {
         try (DirectoryStream<Path> entries = Files.newDirectoryStream(volume)) {
             for (Path entry : entries) {

@@ -10,10 +10,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Where the agent keeps what belongs to pods. All paths are absolute, as the runtime needs them. */
+/** The layout of the agent's directory for pod data. All paths are absolute, as the runtime requires. */
 public record NodeDirectory(Path root) {
 
-    /** Of a pod: its volumes, logs and hosts file. The name tells whose it is after a restart. */
+    /** Returns the directory for a pod's volumes, logs and hosts file. Its name identifies the pod after a restart. */
     public Path of(Owner owner) {
         return pods().resolve(owner.pod().namespace() + "_" + owner.pod().name() + "_" + owner.uid());
     }
@@ -22,12 +22,12 @@ public record NodeDirectory(Path root) {
         return of(Owner.of(pod));
     }
 
-    /** Holds the PersistentVolumes of the StorageClass {@code local}. */
+    /** Returns the directory for the PersistentVolumes of the {@code local} StorageClass. */
     public Path persistentVolumes() {
         return root.resolve("volumes");
     }
 
-    /** The pods that have a directory. */
+    /** Returns the pods that have a directory. */
     public List<Owner> owners() {
         if (!Files.isDirectory(pods())) {
             return List.of();

@@ -46,7 +46,7 @@ public final class PodVolumes {
     private final Map<String, Map<String, Content>> written = new HashMap<>();
     private boolean closed;
 
-    /** What a container mounts. */
+    /** The host path that a container mounts. */
     public record Source(Path path, boolean readOnly) {}
 
     public PodVolumes(ApiClient api, NodeDirectory node, Map<String, Quantity> allocatable) {
@@ -56,12 +56,16 @@ public final class PodVolumes {
         this.tokens = new Tokens(api);
     }
 
-    /** @throws NodeException in kubelet's words if a volume cannot be set up */
+    /**
+     * Sets up all volumes of the pod.
+     *
+     * @throws NodeException with kubelet's message if a volume cannot be set up
+     */
     public void setUp(Pod pod, Instant now) {
         setUp(pod, any -> true, now);
     }
 
-    /** The same without the volume that admission gives every pod for its token, which hardly ever fails. */
+    /** Sets up all volumes except the injected service account token volume, which rarely fails. */
     public void setUpOwn(Pod pod, Instant now) {
         setUp(pod, volume -> !volume.getName().startsWith(API_ACCESS), now);
     }
@@ -82,7 +86,7 @@ public final class PodVolumes {
     }
 
     /**
-     * Brings the volumes whose contents come from the API up to date. One that fails keeps its files.
+     * Refreshes the volumes whose content comes from the API. A volume that fails keeps its files.
      *
      * @return the failures
      */
@@ -100,12 +104,14 @@ public final class PodVolumes {
         return failures;
     }
 
-    /** Ends refreshing, before the pod's directory is removed. */
+    /** Stops refreshing. Call it before removing the pod's directory. */
     public synchronized void close() {
         closed = true;
     }
 
-    /** @param slot a name for this mount that no other mount of the pod has */
+    /**
+     * @param slot a name for this mount that is unique within the pod
+     */
     public Source source(Pod pod, String volume, String subPath, String slot) {
         Source whole = ready.get(volume);
         if (whole == null) {
@@ -191,7 +197,10 @@ public final class PodVolumes {
         return path;
     }
 
-    /** As {@code fsGroupChangePolicy: OnRootMismatch}: the root comes last, so an interrupted change is repeated. */
+    /**
+     * Applies {@code fsGroup} as with {@code fsGroupChangePolicy: OnRootMismatch}. The root is changed last, so an
+     * interrupted change is repeated.
+     */
     private static void giveToGroup(Path volume, int group) throws IOException {
         if (Files.getAttribute(volume, "unix:gid").equals(group)
                 && ((int) Files.getAttribute(volume, "unix:mode") & SETGID) != 0) {

@@ -49,7 +49,7 @@ final class Projection {
         this.allocatable = allocatable;
     }
 
-    /** The volume as a projected one; empty if it is of another type. */
+    /** Returns the volume as a projected volume, or empty if it is of another type. */
     static Optional<ProjectedVolumeSource> of(Volume volume) {
         VolumeProjection single = new VolumeProjection();
         Integer mode;
@@ -74,7 +74,7 @@ final class Projection {
                 .build());
     }
 
-    /** By their paths. */
+    /** Returns the volume's files by path. */
     Map<String, Content> files(ProjectedVolumeSource volume) {
         int mode = Objects.requireNonNullElse(volume.getDefaultMode(), DEFAULT_MODE);
         String namespace = pod.getMetadata().getNamespace();

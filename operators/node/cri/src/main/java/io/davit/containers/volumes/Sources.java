@@ -18,7 +18,7 @@ public final class Sources {
     private final ApiClient api;
     private final Map<String, Optional<Map<String, byte[]>>> read = new HashMap<>();
 
-    /** Each object is read once in the life of an instance, which is for one thread. */
+    /** Creates a reader that fetches each object once. Not thread-safe. */
     public Sources(ApiClient api) {
         this.api = api;
     }

@@ -6,9 +6,9 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * One run of a container, from a start to an end.
+ * One instance of a container, from its start to its termination.
  *
- * @param id of the container at the runtime
- * @param ended empty if it runs
+ * @param id the runtime's container ID
+ * @param ended empty while it is running
  */
 public record ContainerRun(Pod pod, Container container, String id, Instant started, Optional<Instant> ended) {}

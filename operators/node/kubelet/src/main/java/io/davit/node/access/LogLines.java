@@ -5,22 +5,25 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Takes the lines of a log.
+ * Receives the lines of a log.
  *
  * <pre>{@code
  * for (Optional<Instant> until = lines.next(); until.isPresent(); until = lines.next()) {
- *     // tell the lines up to then that were not told yet
+ *     // emit the remaining lines up to that time
  * }
  * }</pre>
  */
 public interface LogLines {
 
-    /** @param text without the end of the line */
+    /** Receives one line, without its newline. */
     void line(Instant time, String text) throws IOException;
 
-    /** Up to when lines are wanted now. It waits for new ones if the reader follows the log; empty when all is told. */
+    /**
+     * Returns the time up to which lines should be emitted next, or empty when done. Blocks if the reader follows the
+     * log.
+     */
     Optional<Instant> next() throws IOException, InterruptedException;
 
-    /** Lines before this time are not wanted. */
+    /** Returns the time before which lines are skipped. */
     Instant since();
 }

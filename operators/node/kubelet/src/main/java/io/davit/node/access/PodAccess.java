@@ -7,25 +7,26 @@ import java.io.OutputStream;
 import java.util.List;
 
 /**
- * Looks into containers. Each call has a thread of its own, which may wait; it is interrupted when its client is gone.
+ * Provides logs, exec, attach, port forwarding and usage for containers. Each call has its own thread and may block; it
+ * is interrupted when the client disconnects.
  *
- * <p>The agent has found the container, and knows that it runs where it has to.
+ * <p>The agent has already found the container and, where required, checked that it is running.
  */
 public interface PodAccess {
 
-    /** Tells the lines that a container has printed, the oldest first. */
+    /** Emits a container's log lines, oldest first. */
     void logs(ContainerRun run, LogLines lines) throws IOException, InterruptedException;
 
-    /** What containers use now. */
+    /** Returns the containers' current resource usage. */
     Usage usage();
 
     /** Runs a command in a container, and returns its exit code. */
     int exec(ContainerRun run, List<String> command, Streams streams) throws IOException, InterruptedException;
 
     /**
-     * Joins the streams to those of the container's own process until that ends.
+     * Attaches the streams to the container's main process until it exits.
      *
-     * @param printed shows the client what a process prints that reads nothing
+     * @param printed sends the client the output of a process that reads no input
      */
     void attach(ContainerRun run, Streams streams, LogLines printed) throws IOException, InterruptedException;
 

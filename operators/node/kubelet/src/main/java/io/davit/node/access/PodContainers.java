@@ -9,7 +9,7 @@ import io.fabric8.kubernetes.api.model.PodStatus;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** All containers of a pod, whichever list they are in. */
+/** Lists a pod's init, app and ephemeral containers. */
 public final class PodContainers {
 
     private PodContainers() {}
@@ -37,7 +37,7 @@ public final class PodContainers {
                         .findFirst();
     }
 
-    /** A container for debugging as any other: only whom it looks at is left out. */
+    /** Converts an ephemeral container to a regular one, dropping only its target. */
     public static Container plain(EphemeralContainer debugging) {
         return new ContainerBuilder()
                 .withName(debugging.getName())

@@ -5,13 +5,13 @@ import java.io.OutputStream;
 import java.util.function.Supplier;
 
 /**
- * The streams of a process whose user is far away.
+ * The standard streams of an exec or attach session.
  *
- * @param in empty if nobody types
+ * @param in empty if the client sends no input
  * @param err the same as {@code out} on a terminal
- * @param terminal whether a person sits there, whose keys come one by one
- * @param size of the terminal as it is now
- * @param input whether the client has asked for stdin
+ * @param terminal whether the session has a TTY
+ * @param size the current terminal size
+ * @param input whether the client requested stdin
  */
 public record Streams(
         InputStream in, OutputStream out, OutputStream err, boolean terminal, Supplier<Size> size, boolean input) {
@@ -20,7 +20,7 @@ public record Streams(
         this(in, out, err, terminal, size, true);
     }
 
-    /** In characters. */
+    /** A terminal size in characters. */
     public record Size(int width, int height) {
 
         public static final Size USUAL = new Size(80, 24);

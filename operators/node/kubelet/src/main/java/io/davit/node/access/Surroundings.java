@@ -7,23 +7,23 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.Optional;
 
-/** What a runtime can ask of the cluster around its containers. */
+/** The view of the cluster that a container runtime can use. */
 public interface Surroundings {
 
-    /** The API server, with the rights of a node. */
+    /** Returns an API client with a node's permissions. */
     ApiClient api(String node);
 
-    /** All pods of the cluster. */
+    /** Returns all pods of the cluster. */
     Collection<Pod> pods();
 
-    /** A pod on a node of this process. */
+    /** Finds a pod on a node of this process. */
     Optional<Pod> pod(String namespace, String name);
 
-    /** What decides about connections. */
+    /** Returns the cluster's network state. */
     NetworkState network();
 
     Instant now();
 
-    /** Has the agent look at a pod again, because a container of it has changed by itself. */
+    /** Requeues a pod because the state of one of its containers changed. */
     void changed(Pod pod);
 }

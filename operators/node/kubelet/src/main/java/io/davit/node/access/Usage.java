@@ -4,19 +4,19 @@ import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.Optional;
 
-/** What containers use at one moment. */
+/** A snapshot of the containers' resource usage. */
 @FunctionalInterface
 public interface Usage {
 
-    /** Of a container that runs. */
+    /** Returns the usage of a running container. */
     Amount of(Pod pod, Container container);
 
-    /** Of the whole machine; empty where only pods use anything. */
+    /** Returns the usage of the entire machine, or empty if only pods use resources. */
     default Optional<Amount> ofNode() {
         return Optional.empty();
     }
 
-    /** Processor time in billionths of a core, and memory in bytes. */
+    /** CPU usage in nanocores and memory usage in bytes. */
     record Amount(long nanoCores, long bytes) {
 
         public Amount plus(Amount other) {

@@ -1,4 +1,4 @@
-/** What people may ask of the containers of a node: what they print, and to run commands in them. */
+/** Access to a node's containers: logs, exec, attach, port forwarding and resource usage. */
 @NullMarked
 package io.davit.node.access;
 

@@ -9,13 +9,16 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** Accepts pods as long as their node has room. Whoever gave a pod its node may have known less: a user, or another scheduler. */
+/**
+ * Kubelet admission: accepts a pod only if its node has capacity, because the user or scheduler that bound it may have
+ * had stale information.
+ */
 public final class Admission {
 
     private final Watched<Pod> pods;
     private final Watched<Node> nodes;
 
-    /** What accepted pods take, by node and uid. */
+    /** The resources of admitted pods, by node and UID. */
     private final Map<String, Map<String, Share>> accepted = new HashMap<>();
 
     private boolean complete;
@@ -26,7 +29,7 @@ public final class Admission {
         pods.onChange(this::changed);
     }
 
-    /** Why the pod's node does not accept it. Empty if it does, or did: then it has its share from now on. */
+    /** Admits the pod and reserves its resources, or returns why it is rejected. Idempotent for an admitted pod. */
     public synchronized Optional<Rejection> check(Pod pod) {
         if (!complete) {
             pods.all().stream().filter(Admission::hasBegun).forEach(this::accept);
@@ -44,7 +47,10 @@ public final class Admission {
         return rejection;
     }
 
-    /** What the pod's node has too little of for it, by resource. Empty if that is not all that keeps the pod away. */
+    /**
+     * Returns the node's shortfall for the pod by resource, or an empty map if the pod is also rejected for another
+     * reason.
+     */
     public synchronized Map<String, Long> missing(Pod pod) {
         return nodes.get(new Key(null, pod.getSpec().getNodeName()))
                 .map(node -> new Fit(node, on(node.getMetadata().getName()).values())
@@ -52,7 +58,10 @@ public final class Admission {
                 .orElse(Map.of());
     }
 
-    /** It may have ended or gone since the caller looked: then nobody would take its share back. */
+    /**
+     * Returns whether the pod is still active. Resources reserved for a terminated or deleted pod would never be
+     * released.
+     */
     private boolean isAlive(Pod pod) {
         return pods.get(Key.of(pod))
                 .filter(now -> isSame(now, pod) && !hasEnded(now))
@@ -77,7 +86,7 @@ public final class Admission {
         }
     }
 
-    /** Whether its node has said anything of the pod. */
+    /** Returns whether the node has reported a status for the pod. */
     private static boolean hasBegun(Pod pod) {
         return pod.getStatus() != null && pod.getStatus().getStartTime() != null;
     }
@@ -93,7 +102,7 @@ public final class Admission {
             release(pod);
         }
         if (change.before() != null && !isSame(change.before(), pod)) {
-            release(change.before()); // its end was missed
+            release(change.before()); // its termination was missed
         }
     }
 

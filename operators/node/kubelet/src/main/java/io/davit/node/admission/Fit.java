@@ -16,7 +16,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** A node with the pods that it has accepted, as kubelet checks whether one more fits. The first reason is the one that counts. */
+/**
+ * Checks whether another pod fits a node with its admitted pods, as kubelet does. Only the first reason is reported.
+ */
 record Fit(Node node, Collection<Share> present) {
 
     private static final String PODS = "pods";
@@ -27,7 +29,7 @@ record Fit(Node node, Collection<Share> present) {
         return system(pod).or(() -> resources(wanted)).or(() -> others(pod, wanted));
     }
 
-    /** The amounts that keep the pod away; empty if something else does, too. */
+    /** Returns the shortfall by resource, or an empty map if the pod is also rejected for another reason. */
     Map<String, Long> missing(PodSpec pod, Share wanted) {
         Map<String, Long> missing = new TreeMap<>();
         if (system(pod).or(() -> others(pod, wanted)).isEmpty()) {
@@ -88,7 +90,10 @@ record Fit(Node node, Collection<Share> present) {
                 .findFirst();
     }
 
-    /** Resources with a domain in their name may be the whole cluster's: then nodes do not know them. */
+    /**
+     * Returns whether the resource is node-level. An extended resource that the node does not list may be
+     * cluster-level.
+     */
     private static boolean isOfNode(String resource, Map<String, Long> capacity) {
         return capacity.containsKey(resource) || !resource.contains("/");
     }

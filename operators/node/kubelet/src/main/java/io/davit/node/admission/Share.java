@@ -6,7 +6,7 @@ import io.fabric8.kubernetes.api.model.PodSpec;
 import java.util.List;
 import java.util.Map;
 
-/** What a pod takes of its node. */
+/** The resources and host ports that a pod occupies on its node. */
 record Share(Map<String, Long> requests, List<HostPort> ports) {
 
     static Share of(PodSpec pod) {

@@ -1,4 +1,4 @@
-/** Whether a node accepts the pods that it is given. */
+/** Kubelet admission: decides whether a node accepts the pods that are bound to it. */
 @NullMarked
 package io.davit.node.admission;
 

@@ -27,9 +27,11 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The variables that a container is started with: those of Services, {@code envFrom} in its order, then {@code env}. Later ones win.
+ * A container's environment: Service variables, then {@code envFrom} in order, then {@code env}. Later entries win.
  *
- * @see <a href="https://kubernetes.io/docs/tasks/inject-data-application/define-interdependent-environment-variables/">Dependent variables</a>
+ * @see <a
+ *     href="https://kubernetes.io/docs/tasks/inject-data-application/define-interdependent-environment-variables/">Dependent
+ *     variables</a>
  */
 public final class Environment {
 
@@ -51,10 +53,10 @@ public final class Environment {
     }
 
     /**
-     * Reads the ConfigMaps and Secrets that the container refers to.
+     * Builds the environment, reading the ConfigMaps and Secrets that the container references.
      *
-     * @param services at least those of the pod's namespace, and {@code default/kubernetes}
-     * @param allocatable of the node, for limits that are not set
+     * @param services at least the Services of the pod's namespace, and {@code default/kubernetes}
+     * @param allocatable the node's allocatable resources, the default for unset limits
      */
     public static Environment of(
             ApiClient api,
@@ -115,7 +117,10 @@ public final class Environment {
                 : PodFields.resource(pod, container, source.getResourceFieldRef(), allocatable);
     }
 
-    /** {@code $(NAME)} is what was defined before; unknown names stay as they are, and {@code $$} is a dollar. */
+    /**
+     * Expands {@code $(NAME)} references to earlier variables. Unknown references are left unchanged, and {@code $$}
+     * escapes a dollar sign.
+     */
     public String expand(String text) {
         return REFERENCE
                 .matcher(text)
@@ -126,7 +131,10 @@ public final class Environment {
                                         found.group(1), services.getOrDefault(found.group(1), found.group()))));
     }
 
-    /** Of the pod's namespace, and always of the API server's. */
+    /**
+     * Returns whether the Service gets environment variables: those in the pod's namespace, and always the API
+     * server's.
+     */
     private boolean isLinked(Service service) {
         ObjectMeta meta = service.getMetadata();
         return meta.getName().equals("kubernetes")
@@ -170,14 +178,14 @@ public final class Environment {
         return name.toUpperCase(Locale.ROOT).replace('-', '_');
     }
 
-    /** The data of a ConfigMap; empty if there is none. */
+    /** Returns the data of a ConfigMap, or an empty map if it does not exist. */
     public static Map<String, String> texts(ApiClient api, Pod pod, String name) {
         return find(api, ConfigMap.class, pod.getMetadata().getNamespace(), name)
                 .map(ConfigMap::getData)
                 .orElse(Map.of());
     }
 
-    /** The data of a Secret; empty if there is none. */
+    /** Returns the data of a Secret, or an empty map if it does not exist. */
     public static Map<String, byte[]> secrets(ApiClient api, Pod pod, String name) {
         Map<String, byte[]> all = new LinkedHashMap<>();
         find(api, Secret.class, pod.getMetadata().getNamespace(), name)

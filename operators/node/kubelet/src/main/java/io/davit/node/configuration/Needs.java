@@ -14,16 +14,16 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a pod cannot start without, in kubelet's words where it is missing.
+ * Checks that the ConfigMaps and Secrets that a pod requires exist, and reports missing ones with kubelet's messages.
  *
- * @param namespace the pod's
+ * @param namespace the pod's namespace
  */
 public record Needs(String namespace, Sources sources) {
 
-    /** Each namespace gets it by itself. */
+    /** The root CA ConfigMap, which every namespace gets automatically. */
     private static final String AUTHORITY = "kube-root-ca.crt";
 
-    /** What its volumes lack. */
+    /** Returns a message for each missing source of the pod's volumes. */
     public List<String> volumes(Pod pod) {
         return pod.getSpec().getVolumes().stream()
                 .flatMap(volume -> volume(volume)
@@ -79,7 +79,7 @@ public record Needs(String namespace, Sources sources) {
                         .map(key -> problem + " key: " + key);
     }
 
-    /** What a container's variables lack first. */
+    /** Returns a message for the first missing source of the container's environment. */
     public Optional<String> variables(Container container) {
         return Stream.concat(
                         container.getEnvFrom().stream().map(this::all),

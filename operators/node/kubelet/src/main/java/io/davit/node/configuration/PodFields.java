@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a pod can tell its containers about itself.
+ * Resolves downward API references.
  *
  * @see <a href="https://kubernetes.io/docs/concepts/workloads/pods/downward-api/">Downward API</a>
  */
@@ -58,7 +58,9 @@ public final class PodFields {
                 Map.of());
     }
 
-    /** Rounded up to the divisor; limits that are not set are those of the node. */
+    /**
+     * Resolves a resource field, rounded up to the divisor. Unset limits default to the node's allocatable resources.
+     */
     public static String resource(
             Pod pod, Container container, ResourceFieldSelector wanted, Map<String, Quantity> allocatable) {
         Container of = pod.getSpec().getContainers().stream()

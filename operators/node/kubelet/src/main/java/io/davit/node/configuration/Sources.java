@@ -11,14 +11,16 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Which keys the ConfigMaps and Secrets of one namespace have; empty where there is no such object. */
+/**
+ * Looks up the keys of the ConfigMaps and Secrets in one namespace. The result is empty if the object does not exist.
+ */
 public interface Sources {
 
     Optional<Set<String>> configMap(String name);
 
     Optional<Set<String>> secret(String name);
 
-    /** As they are on the server now. */
+    /** Returns a lookup that reads from the API server. */
     static Sources of(ApiClient api, String namespace) {
         return new Sources() {
             @Override

@@ -5,9 +5,11 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * Pods that a cluster needs to work. No node ends them to save itself.
+ * Identifies critical pods, which are never evicted under node pressure.
  *
- * @see <a href="https://kubernetes.io/docs/tasks/administer-cluster/guaranteed-scheduling-critical-addon-pods/">Critical add-on pods</a>
+ * @see <a
+ *     href="https://kubernetes.io/docs/tasks/administer-cluster/guaranteed-scheduling-critical-addon-pods/">Critical
+ *     add-on pods</a>
  */
 public final class Critical {
 

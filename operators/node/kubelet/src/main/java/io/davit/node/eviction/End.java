@@ -1,11 +1,11 @@
 package io.davit.node.eviction;
 
 /**
- * Why a node ends a pod.
+ * The reason why a node terminates a pod.
  *
- * @param reason of the pod's status, and of its Event
- * @param message of both
- * @param disruption the message of the pod's condition {@code DisruptionTarget}; empty if the end is no disruption
+ * @param reason the reason in the pod's status and Event
+ * @param message the message in both
+ * @param disruption the message of the {@code DisruptionTarget} condition; empty if the termination is not a disruption
  */
 public record End(String reason, String message, String disruption) {
 

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 
-/** Makes room for a critical pod: best-effort pods go first, those with a guarantee last, and as few as will do. */
+/** Selects as few pods as possible to preempt for a critical pod: BestEffort pods first, Guaranteed pods last. */
 public final class Preemption {
 
     private static final String PODS = "pods";
@@ -27,11 +27,11 @@ public final class Preemption {
     }
 
     /**
-     * The pods that have to go.
+     * Returns the pods to preempt.
      *
-     * @param missing what the node lacks for the critical pod, by resource
-     * @param running the pods of the node
-     * @return none if it would not help
+     * @param missing the node's shortfall for the critical pod, by resource
+     * @param running the node's pods
+     * @return an empty list if preemption would not help
      */
     public static List<Pod> victims(Pod critical, Map<String, Long> missing, Collection<Pod> running) {
         List<Pod> lesser = running.stream()
@@ -41,7 +41,7 @@ public final class Preemption {
         return preemption.left(lesser).isEmpty() ? preemption.fewest(lesser) : List.of();
     }
 
-    /** What is still missing without these pods. */
+    /** Returns the remaining shortfall after these pods are removed. */
     private Map<String, Long> left(Collection<Pod> gone) {
         Map<String, Long> left = new TreeMap<>(missing);
         gone.forEach(pod -> left.replaceAll((resource, amount) -> amount - share(pod, resource)));
@@ -53,7 +53,7 @@ public final class Preemption {
         return resource.equals(PODS) ? 1 : Requests.of(pod.getSpec(), Map.of()).getOrDefault(resource, 0L);
     }
 
-    /** Of each class only what the lower ones, taken together, cannot give. */
+    /** Selects from each QoS class only what the lower classes together cannot free. */
     private List<Pod> fewest(List<Pod> lesser) {
         List<Pod> victims = new ArrayList<>();
         for (String quality : CLASSES) {
@@ -78,7 +78,7 @@ public final class Preemption {
         return Objects.requireNonNullElse(quality, "BestEffort");
     }
 
-    /** The one that leaves least missing; of those, the one that has asked for least. */
+    /** Returns the pod that leaves the smallest shortfall, preferring smaller requests on a tie. */
     private static Pod nearest(List<Pod> candidates, Map<String, Long> left) {
         return candidates.stream()
                 .min(Comparator.comparingDouble((Pod pod) -> distance(pod, left))

@@ -14,11 +14,12 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * What a node has nothing left of, so that it ends one pod after the other.
+ * A starved resource that makes a node evict pods one at a time.
  *
  * @param resource {@code memory}, {@code ephemeral-storage} or {@code pids}
- * @param threshold how much of it should be left; empty if nobody has said it
- * @see <a href="https://kubernetes.io/docs/concepts/scheduling-eviction/node-pressure-eviction/">Node-pressure eviction</a>
+ * @param threshold the eviction threshold; empty if unspecified
+ * @see <a href="https://kubernetes.io/docs/concepts/scheduling-eviction/node-pressure-eviction/">Node-pressure
+ *     eviction</a>
  */
 public record Shortage(String resource, Optional<String> threshold) {
 
@@ -28,7 +29,7 @@ public record Shortage(String resource, Optional<String> threshold) {
         return new Shortage(Requests.MEMORY, Optional.of("100Mi"));
     }
 
-    /** A tenth of the node's disk should be free. */
+    /** Returns disk pressure with a threshold of 10% of the node's disk. */
     public static Shortage ofDisk(Node node) {
         long all = Requests.amounts(node.getStatus().getCapacity()).getOrDefault(DISK, 0L);
         return new Shortage(DISK, Optional.of(Long.toString(all / 10)));
@@ -38,7 +39,10 @@ public record Shortage(String resource, Optional<String> threshold) {
         return new Shortage("pids", Optional.empty());
     }
 
-    /** The pod that goes next: one that uses more than it has asked for, then one of low priority, then the one that uses most. */
+    /**
+     * Returns the next pod to evict, ranked by whether its usage exceeds its requests, then by lowest priority, then by
+     * highest usage.
+     */
     public Optional<Pod> victim(Collection<Pod> running, Usage usage) {
         return running.stream()
                 .filter(pod -> !Critical.is(pod))
@@ -48,7 +52,7 @@ public record Shortage(String resource, Optional<String> threshold) {
                         .thenComparing(pod -> pod.getMetadata().getUid()));
     }
 
-    /** By how much a pod uses more than it has asked for. */
+    /** Returns the amount by which a pod's usage exceeds its requests. */
     private long excess(Pod pod, Usage usage) {
         return resource.equals(Requests.MEMORY)
                 ? pod.getSpec().getContainers().stream()
@@ -58,12 +62,12 @@ public record Shortage(String resource, Optional<String> threshold) {
                 : 0;
     }
 
-    /** What is said of the victim. */
+    /** Returns the eviction reason and messages for the victim. */
     public End end(Pod victim, Usage usage) {
         return end(victim, usage, "0");
     }
 
-    /** The same where some of the resource is still available. */
+    /** Returns the eviction reason and messages, including the amount still available. */
     public End end(Pod victim, Usage usage, String available) {
         StringBuilder message = new StringBuilder("The node was low on resource: %s. ".formatted(resource));
         threshold.ifPresent(

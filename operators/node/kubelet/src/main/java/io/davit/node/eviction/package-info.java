@@ -1,4 +1,4 @@
-/** Which pods a node ends before their time, since it lacks something. */
+/** Selects the pods that a node evicts or preempts when it runs out of resources. */
 @NullMarked
 package io.davit.node.eviction;
 

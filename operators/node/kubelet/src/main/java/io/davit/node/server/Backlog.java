@@ -3,7 +3,7 @@ package io.davit.node.server;
 import io.netty.channel.Channel;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** How much of what came on a connection nobody has read yet. A connection with too much of it is not read further for a while. */
+/** Applies backpressure: counts a connection's unread bytes, and pauses reading while there are too many. */
 final class Backlog {
 
     private static final int MOST = 256 * 1024;

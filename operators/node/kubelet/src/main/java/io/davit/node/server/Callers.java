@@ -18,9 +18,10 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets in those who may ask a node: they show a client certificate or a token, and the API server says what they may do.
+ * Authenticates kubelet requests by client certificate or token, and delegates authorization to the API server.
  *
- * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/kubelet-authn-authz/">Kubelet authentication/authorization</a>
+ * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/kubelet-authn-authz/">Kubelet
+ *     authentication/authorization</a>
  */
 final class Callers {
 
@@ -30,11 +31,11 @@ final class Callers {
 
     private Callers() {}
 
-    /** Refuses everybody else. */
+    /** Rejects the request unless it is authenticated and authorized. */
     static void check(Exchange request, String node, ApiClient api) {
         User user = user(request, api);
         String part = part(request.path());
-        // what a WebSocket begins with a GET is more than reading
+        // a WebSocket upgrade uses GET, but is not read-only
         String verb = request.isGet() && request.header(HttpHeaderNames.UPGRADE).isEmpty() ? "get" : "create";
         SubjectAccessReview review = new SubjectAccessReviewBuilder()
                 .withNewSpec()
@@ -63,7 +64,7 @@ final class Callers {
         }
     }
 
-    /** As what the path counts in roles. */
+    /** Returns the node subresource under which the path is authorized. */
     private static String part(String path) {
         return path.startsWith("/stats")
                 ? "stats"

@@ -4,16 +4,19 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 
-/** The streams of one process over one connection, by kubelets' names for them: stdin, stdout, stderr, error and resize. */
+/**
+ * The multiplexed streams of one exec or attach session, under kubelet's names: stdin, stdout, stderr, error and
+ * resize.
+ */
 interface Channels extends AutoCloseable {
 
-    /** What the client sends. */
+    /** Returns a stream from the client. */
     InputStream in(String name);
 
-    /** What the client gets. */
+    /** Returns a stream to the client. */
     OutputStream out(String name);
 
-    /** All is sent. Waits a moment for the client to read it, and to go first. */
+    /** Closes the connection, after briefly waiting for the client to read the output and disconnect first. */
     @Override
     void close() throws IOException;
 }

@@ -22,7 +22,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalLong;
 
-/** A request and the way to its client. */
+/** An HTTP request and the means to respond to it. */
 final class Exchange {
 
     private final FullHttpRequest request;
@@ -59,7 +59,7 @@ final class Exchange {
         return query.path();
     }
 
-    /** What is between the slashes of the path. */
+    /** Returns the path segments. */
     List<String> segments() {
         return Arrays.stream(path().split("/")).filter(each -> !each.isEmpty()).toList();
     }
@@ -68,7 +68,7 @@ final class Exchange {
         return query.parameters().getOrDefault(name, List.of());
     }
 
-    /** Empty if there is none. */
+    /** Returns a query parameter, or an empty string if it is absent. */
     String parameter(String name) {
         return parameters(name).stream().findFirst().orElse("");
     }
@@ -101,7 +101,7 @@ final class Exchange {
         outlet.send(response);
     }
 
-    /** Begins a text whose length nobody knows. Closing it ends it. */
+    /** Starts a chunked response. Closing the stream completes it. */
     OutputStream stream() throws IOException {
         HttpResponse head = new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.OK);
         head.headers()

@@ -14,9 +14,10 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /**
- * Connections to the ports of a pod, all over one connection of a client. Each has a stream for its bytes and one for what went wrong.
+ * Multiplexes port-forward connections to a pod over one client connection. Each has a data stream and an error stream.
  *
- * <p>Over SPDY, also inside a WebSocket, the client opens streams whenever it wants; in older WebSockets there is one connection for each port in the query.
+ * <p>With SPDY, including SPDY tunneled over a WebSocket, the client opens streams on demand. The older WebSocket
+ * protocol has one connection for each port in the query.
  */
 final class Forwarding {
 
@@ -57,7 +58,7 @@ final class Forwarding {
         throw Refusal.badRequest("unable to parse \"" + text + "\" as a port");
     }
 
-    /** Until the client goes, which interrupts this thread and ends all of its connections. */
+    /** Serves streams until the client disconnects, which interrupts this thread and closes all its connections. */
     private void serve(SpdyStreams streams) throws InterruptedException {
         ExecutorService connections = Executors.newVirtualThreadPerTaskExecutor();
         try {
@@ -82,7 +83,7 @@ final class Forwarding {
                 data) {
             connect(port(data.header("port")), data.in(), data.out(), errors.out());
         } catch (IOException | Refusal e) {
-            // the client is gone, or has asked for nothing that there is
+            // the client disconnected, or its request was invalid
         }
     }
 
@@ -99,7 +100,7 @@ final class Forwarding {
         }
     }
 
-    /** Streams come in pairs, which begin with the number of their port. */
+    /** Serves one pair of channels per port. Each channel starts with its port number. */
     private void serve(List<Integer> ports, WebSocketChannels channels) throws IOException {
         try (channels;
                 ExecutorService connections = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -115,7 +116,7 @@ final class Forwarding {
                     try {
                         connect(port, in, out, errors);
                     } catch (IOException e) {
-                        // the client is gone
+                        // the client disconnected
                     }
                 });
             }

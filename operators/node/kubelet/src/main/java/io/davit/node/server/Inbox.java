@@ -8,7 +8,7 @@ import java.util.Deque;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** What a client sends on one of its streams, until somebody reads it. */
+/** Buffers the data that a client sends on one stream until it is read. */
 final class Inbox extends InputStream {
 
     private final ReentrantLock lock = new ReentrantLock();
@@ -18,12 +18,14 @@ final class Inbox extends InputStream {
     private int taken;
     private boolean ended;
 
-    /** @param backlog of the connection that the stream is part of */
+    /**
+     * @param backlog the backpressure of the stream's connection
+     */
     Inbox(Backlog backlog) {
         this.backlog = backlog;
     }
 
-    /** Never waits. */
+    /** Appends data without blocking. */
     void add(byte[] piece) {
         lock.lock();
         try {
@@ -37,7 +39,7 @@ final class Inbox extends InputStream {
         }
     }
 
-    /** Nothing more will come. */
+    /** Signals the end of the stream. */
     void end() {
         lock.lock();
         try {
@@ -48,7 +50,7 @@ final class Inbox extends InputStream {
         }
     }
 
-    /** Nobody will read what comes. */
+    /** Discards further data. */
     @Override
     public void close() {
         lock.lock();

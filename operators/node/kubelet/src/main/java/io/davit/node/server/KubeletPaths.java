@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
 
-/** Answers the paths of a kubelet. */
+/** Serves the kubelet API. */
 public final class KubeletPaths {
 
     private static final LogOptions FROM_NOW_ON =
@@ -23,12 +23,12 @@ public final class KubeletPaths {
 
     private final Function<Exchange, String> nodes;
 
-    /** Of several nodes that share a port. */
+    /** Creates a handler for several nodes that share a port. */
     public KubeletPaths(Surroundings around, PodAccess access) {
         this(around, access, KubeletPaths::node);
     }
 
-    /** Of one node. */
+    /** Creates a handler for one node. */
     public KubeletPaths(Surroundings around, PodAccess access, String node) {
         this(around, access, any -> node);
     }
@@ -57,7 +57,7 @@ public final class KubeletPaths {
         }
     }
 
-    /** All nodes here share a port, so the name that the client has called tells which one is meant. */
+    /** Returns the target node. The nodes share a port, so the requested host name identifies it. */
     private static String node(Exchange request) {
         return request.header(HttpHeaderNames.HOST).split("[.:]", 2)[0];
     }
@@ -116,7 +116,7 @@ public final class KubeletPaths {
         });
     }
 
-    /** How the run is now; it is over when the pod is gone, too. */
+    /** Returns the current state of the container instance, which counts as terminated if its pod is deleted. */
     private ContainerRun now(ContainerRun run) {
         return run.ended().isPresent()
                 ? run

@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.OptionalLong;
 
-/** Which lines of a log are wanted, and how. */
+/** The options of a log request. */
 record LogOptions(
         boolean follow,
         boolean previous,

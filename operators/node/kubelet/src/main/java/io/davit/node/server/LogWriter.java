@@ -17,15 +17,15 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Sends those lines of a log that its reader has asked for. */
+/** Writes the log lines that match a request's options. */
 final class LogWriter implements LogLines {
 
-    /** How often a follower looks for new lines. */
+    /** The polling interval when following a log. */
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
     private static final int FULL = 16 * 1024;
 
-    /** As much of a log as a node keeps, so nobody can ask for more. */
+    /** The maximum tail size, which is as much of a log as a node keeps. */
     private static final int LARGEST_TAIL = 10 << 20;
 
     private static final DateTimeFormatter TIME =
@@ -44,13 +44,15 @@ final class LogWriter implements LogLines {
     private @Nullable Instant told;
     private boolean last;
 
-    /** The reader has as much as she wants. */
+    /** Thrown when the requested byte limit is reached. */
     static final class Enough extends IOException {
 
         private static final long serialVersionUID = 1;
     }
 
-    /** @param run as it is now, whenever it is asked for */
+    /**
+     * @param run supplies the current state of the container instance
+     */
     LogWriter(LogOptions options, Supplier<ContainerRun> run, InstantSource clock, OutputStream to) {
         this.options = options;
         this.run = run;

@@ -28,7 +28,7 @@ import java.time.Clock;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** The server of all nodes in this process. */
+/** The kubelet HTTPS server, shared by all nodes in this process. */
 public final class NodeServer implements AutoCloseable {
 
     private static final int LONGEST_BODY = 64 * 1024;
@@ -71,15 +71,15 @@ public final class NodeServer implements AutoCloseable {
     }
 
     /**
-     * Listens on a free loopback port.
+     * Starts the server on a free loopback port.
      *
-     * @param authorities that sign the certificates of clients; others come with a token
+     * @param authorities the client CAs; other clients authenticate with a token
      */
     public static NodeServer start(KubeletPaths paths, List<X509Certificate> authorities) {
         return start(paths, authorities, new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
     }
 
-    /** The same at a given address. */
+    /** Starts the server at the given address. */
     public static NodeServer start(KubeletPaths paths, List<X509Certificate> authorities, InetSocketAddress address) {
         return new NodeServer(paths, authorities, address);
     }
@@ -88,13 +88,13 @@ public final class NodeServer implements AutoCloseable {
         return ((InetSocketAddress) listening.localAddress()).getPort();
     }
 
-    /** Of the certificate that it shows, for those who want to know that it is this server. */
+    /** Returns the fingerprint of the serving certificate, for pinning. */
     public String fingerprint() {
         return fingerprint;
     }
 
     @Override
-    @SuppressWarnings("FutureReturnValueIgnored") // the last threads end while others stop, too
+    @SuppressWarnings("FutureReturnValueIgnored") // the remaining threads exit while shutdown continues
     public void close() {
         listening.close().syncUninterruptibly();
         eventLoops.shutdownGracefully(0, 1, TimeUnit.SECONDS);

@@ -5,7 +5,7 @@ import io.netty.channel.ChannelFuture;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 
-/** The way to a client for threads that may wait: each message is on its way before the next one is made. */
+/** Writes to a channel from blocking threads. Each write waits until its message is sent. */
 final class Outlet {
 
     private final Channel channel;

@@ -3,14 +3,14 @@ package io.davit.node.server;
 import java.io.IOException;
 import java.io.OutputStream;
 
-/** A stream whose writes become messages of a bounded size. */
+/** An output stream that splits writes into messages of bounded size. */
 final class Pieces extends OutputStream {
 
     private static final int LARGEST = 32 * 1024;
 
     private final Sender sender;
 
-    /** Sends bytes, which it may keep. */
+    /** Sends a byte array, which it may retain. */
     interface Sender {
         void send(byte[] piece) throws IOException;
     }

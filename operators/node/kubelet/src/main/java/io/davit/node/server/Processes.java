@@ -14,12 +14,12 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** Joins a client to a process in a container, and tells it in the end how that has ended. */
+/** Connects an exec or attach client to a container process, and reports the exit status at the end. */
 final class Processes {
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    /** Runs with the client's streams until it returns the exit code. */
+    /** Runs with the client's streams and returns the exit code. */
     interface Running {
         int run(Streams streams) throws IOException, InterruptedException;
     }
@@ -70,7 +70,7 @@ final class Processes {
                 wanted.contains("stdin"));
     }
 
-    /** Until the connection ends. */
+    /** Applies terminal resize messages until the connection closes. */
     private static void follow(InputStream sizes, AtomicReference<Size> size) {
         try (MappingIterator<JsonNode> all = JSON.readerFor(JsonNode.class).readValues(sizes)) {
             while (all.hasNextValue()) {
@@ -83,7 +83,7 @@ final class Processes {
         }
     }
 
-    /** A Status, as the API has it. */
+    /** Runs the process and returns its result as a {@code Status}. */
     private static ObjectNode outcome(Running process, Streams streams) throws InterruptedException {
         ObjectNode status = JSON.createObjectNode();
         status.putObject("metadata");

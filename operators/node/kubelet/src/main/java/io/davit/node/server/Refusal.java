@@ -2,7 +2,7 @@ package io.davit.node.server;
 
 import io.netty.handler.codec.http.HttpResponseStatus;
 
-/** Why a request gets no other answer. */
+/** Rejects a request with an HTTP error. */
 final class Refusal extends RuntimeException {
 
     private static final long serialVersionUID = 1;

@@ -10,8 +10,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Gives each request of a connection a thread that may wait. The thread is interrupted when the client goes. */
-@SuppressWarnings("FutureReturnValueIgnored") // nobody waits for the end of a connection
+/**
+ * Runs each request of a connection on its own thread, which may block and is interrupted when the client disconnects.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // nothing waits for a connection to close
 final class Requests extends SimpleChannelInboundHandler<FullHttpRequest> {
 
     private static final Logger LOG = LoggerFactory.getLogger(Requests.class);
@@ -25,7 +27,7 @@ final class Requests extends SimpleChannelInboundHandler<FullHttpRequest> {
 
     @Override
     protected void channelRead0(ChannelHandlerContext context, FullHttpRequest request) {
-        // nothing here has a body, and the received one is returned to its pool
+        // requests have no body, and the received buffer is returned to its pool
         FullHttpRequest kept = new DefaultFullHttpRequest(
                 request.protocolVersion(),
                 request.method(),
@@ -60,7 +62,7 @@ final class Requests extends SimpleChannelInboundHandler<FullHttpRequest> {
         context.fireChannelInactive();
     }
 
-    /** Such as a client that does not trust this server, or has gone in the middle of a message. */
+    /** Handles connection errors, such as a failed TLS handshake or a disconnect in mid-message. */
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
         LOG.debug("a connection to a node failed: {}", cause.toString());

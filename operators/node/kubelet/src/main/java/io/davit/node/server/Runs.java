@@ -14,12 +14,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the run of a container that somebody asks for, or says as a kubelet does why there is none. */
+/** Finds the requested container instance, or fails with kubelet's message. */
 final class Runs {
 
     private Runs() {}
 
-    /** The run whose lines to show: the present one or, if there is none, the last; the one before if that is asked for. */
+    /** Returns the instance whose log to show: the current or last one, or the previous one if requested. */
     static ContainerRun printed(Pod pod, String name, boolean previous) {
         String what = "container \"%s\" in pod \"%s\""
                 .formatted(name, pod.getMetadata().getName());
@@ -54,7 +54,7 @@ final class Runs {
         };
     }
 
-    /** The container as it runs now. */
+    /** Returns the running instance of the container. */
     static ContainerRun running(Pod pod, String name) {
         Container container = PodContainers.find(pod, name).orElseThrow(() -> notRunning(name));
         return PodContainers.status(pod, name)
@@ -67,7 +67,7 @@ final class Runs {
         return Refusal.internal("container not found (\"" + name + "\")");
     }
 
-    /** The same run in the pod as it is now; empty if the pod knows nothing of it any more. */
+    /** Finds the same instance in the pod's current status; empty if the status no longer lists it. */
     static Optional<ContainerRun> again(Pod pod, ContainerRun run) {
         return PodContainers.status(pod, run.container().getName()).flatMap(status -> {
             if (status.getState().getRunning() != null && run.id().equals(status.getContainerID())) {

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The streams of a process over SPDY, each with its name in a header. */
+/** The streams of an exec or attach session over SPDY, each identified by a header. */
 final class SpdyChannels implements Channels {
 
     private static final List<String> PROTOCOLS = List.of("v4.channel.k8s.io");

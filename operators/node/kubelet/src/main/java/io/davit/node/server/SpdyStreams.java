@@ -27,7 +27,10 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Streams that a client opens over SPDY. Windows are left out, as by the library that all these clients use: a connection as a whole is held back. */
+/**
+ * The streams that a client opens over SPDY. As in the Go library that these clients use, there are no flow control
+ * windows: backpressure applies to the entire connection.
+ */
 final class SpdyStreams extends SimpleChannelInboundHandler<SpdyFrame> {
 
     private static final int MOST = 2_000;
@@ -42,7 +45,7 @@ final class SpdyStreams extends SimpleChannelInboundHandler<SpdyFrame> {
         this.backlog = new Backlog(outlet.channel());
     }
 
-    /** One of them. Closing it ends what the client gets, and forgets what it still sends. */
+    /** One stream. Closing it ends the output and discards further input. */
     final class Stream implements AutoCloseable {
 
         private final int id;
@@ -54,7 +57,7 @@ final class SpdyStreams extends SimpleChannelInboundHandler<SpdyFrame> {
             this.headers = headers;
         }
 
-        /** Empty if there is none. */
+        /** Returns a header, or an empty string if it is absent. */
         String header(String name) {
             return Objects.requireNonNullElse(headers.getAsString(name), "");
         }
@@ -76,19 +79,19 @@ final class SpdyStreams extends SimpleChannelInboundHandler<SpdyFrame> {
         }
     }
 
-    /** The next one that the client opens. */
+    /** Waits for the next stream that the client opens. */
     Stream take() throws InterruptedException {
         return opened.take();
     }
 
-    /** The next one, or null if none comes for a while. */
+    /** Waits for the next stream, and returns null on timeout. */
     @Nullable
     Stream poll(long seconds) throws InterruptedException {
         return opened.poll(seconds, TimeUnit.SECONDS);
     }
 
     @Override
-    @SuppressWarnings("FutureReturnValueIgnored") // who does not get it is gone
+    @SuppressWarnings("FutureReturnValueIgnored") // a write fails only if the client has disconnected
     protected void channelRead0(ChannelHandlerContext context, SpdyFrame frame) {
         switch (frame) {
             case SpdySynStreamFrame syn -> open(context, syn);
@@ -109,7 +112,7 @@ final class SpdyStreams extends SimpleChannelInboundHandler<SpdyFrame> {
             }
             case SpdyPingFrame ping -> context.writeAndFlush(new DefaultSpdyPingFrame(ping.id()));
             default -> {
-                // settings, windows, and that the client will go
+                // ignores SETTINGS, WINDOW_UPDATE and GOAWAY
             }
         }
     }

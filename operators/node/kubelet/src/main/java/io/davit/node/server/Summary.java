@@ -11,7 +11,7 @@ import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Instant;
 
-/** What a node and its pods use, at {@code /stats/summary}. */
+/** Builds the resource usage of a node and its pods for {@code /stats/summary}. */
 final class Summary {
 
     private static final Amount NOTHING = new Amount(0, 0);

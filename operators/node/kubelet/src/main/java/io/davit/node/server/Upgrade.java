@@ -18,11 +18,11 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Changes the protocol of a connection from HTTP to what its client asks for: a WebSocket, or SPDY, which older clients speak.
+ * Upgrades an HTTP connection to WebSocket or, for older clients, to SPDY.
  *
- * <p>It happens on the event loop in one go, so nothing that the client sends afterwards is read in the old protocol.
+ * <p>The upgrade runs as one task on the event loop, so no later data is decoded as HTTP.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // a connection that fails ends, which all who use it are told
+@SuppressWarnings("FutureReturnValueIgnored") // a failed connection is closed, which all its users notice
 final class Upgrade {
 
     private static final String VERSION = "X-Stream-Protocol-Version";
@@ -42,7 +42,7 @@ final class Upgrade {
         return request.header(HttpHeaderNames.UPGRADE).equalsIgnoreCase("websocket");
     }
 
-    /** Whether the client offers this protocol for its WebSocket. */
+    /** Returns whether the client offers this WebSocket subprotocol. */
     boolean offers(String protocol) {
         return offered(HttpHeaderNames.SEC_WEBSOCKET_PROTOCOL).contains(protocol);
     }
@@ -55,10 +55,10 @@ final class Upgrade {
     }
 
     /**
-     * Goes on as a WebSocket.
+     * Upgrades to WebSocket.
      *
-     * @param protocols that are spoken here, the best first
-     * @param handlers for its frames
+     * @param protocols the supported subprotocols, in order of preference
+     * @param handlers the frame handlers
      */
     void toWebSocket(List<String> protocols, ChannelHandler... handlers) throws InterruptedException {
         WebSocketServerHandshaker handshaker = new WebSocketServerHandshakerFactory(
@@ -73,12 +73,12 @@ final class Upgrade {
         });
     }
 
-    /** The factory would choose what the client names first. */
+    /** Selects the subprotocol by the server's preference; Netty would use the client's. */
     private String best(List<String> protocols) {
         return protocols.stream().filter(this::offers).findFirst().orElse("");
     }
 
-    /** Goes on as SPDY/3.1, in a protocol of streams that the client offers. */
+    /** Upgrades to SPDY/3.1, with a stream protocol that the client offers. */
     void toSpdy(List<String> protocols, SpdyStreams streams) throws InterruptedException {
         if (!request.header(HttpHeaderNames.UPGRADE).equalsIgnoreCase(SPDY)) {
             throw Refusal.badRequest("unable to upgrade: missing upgrade headers in request");
@@ -110,7 +110,7 @@ final class Upgrade {
         channel.eventLoop().submit(change).sync();
     }
 
-    /** Closes a connection when its client has, or does not within a moment: earlier, what is still under way could be lost. */
+    /** Closes a connection once the client has, or after a short timeout. Closing earlier could lose data in flight. */
     static void awaitEnd(Channel channel) {
         try {
             channel.closeFuture().await(PATIENCE_SECONDS, TimeUnit.SECONDS);

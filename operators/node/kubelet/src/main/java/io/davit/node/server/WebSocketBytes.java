@@ -12,7 +12,7 @@ import io.netty.handler.codec.http.websocketx.PongWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.WebSocketFrame;
 import java.util.List;
 
-/** Another protocol's bytes in the messages of a WebSocket, wherever these begin and end. */
+/** Tunnels a byte stream through WebSocket messages, regardless of message boundaries. */
 final class WebSocketBytes extends MessageToMessageCodec<WebSocketFrame, ByteBuf> {
 
     static final String SPDY = "SPDY/3.1+portforward.k8s.io";
@@ -23,7 +23,7 @@ final class WebSocketBytes extends MessageToMessageCodec<WebSocketFrame, ByteBuf
     }
 
     @Override
-    @SuppressWarnings("FutureReturnValueIgnored") // who does not get it is gone
+    @SuppressWarnings("FutureReturnValueIgnored") // a write fails only if the client has disconnected
     protected void decode(ChannelHandlerContext context, WebSocketFrame frame, List<Object> out) {
         switch (frame) {
             case PingWebSocketFrame ping ->
@@ -33,7 +33,7 @@ final class WebSocketBytes extends MessageToMessageCodec<WebSocketFrame, ByteBuf
             case BinaryWebSocketFrame message -> out.add(message.content().retain());
             case ContinuationWebSocketFrame more -> out.add(more.content().retain());
             default -> {
-                // text is no part of it
+                // ignores other frames, such as text
             }
         }
     }

@@ -21,7 +21,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Streams in a WebSocket: the first byte of each message is the number of its stream. Since v5, number 255 ends the stream that is named next. */
+/**
+ * Multiplexes streams over a WebSocket: the first byte of each message is its channel. Since v5, channel 255 closes the
+ * channel given in the next byte.
+ */
 final class WebSocketChannels implements Channels {
 
     static final List<String> PROTOCOLS = List.of("v5.channel.k8s.io", "v4.channel.k8s.io");
@@ -80,21 +83,21 @@ final class WebSocketChannels implements Channels {
         Upgrade.awaitEnd(outlet.channel());
     }
 
-    /** On the event loop. */
+    /** Handles incoming frames on the event loop. */
     private final class Frames extends SimpleChannelInboundHandler<WebSocketFrame> {
 
         @Override
-        @SuppressWarnings("FutureReturnValueIgnored") // who does not get it is gone
+        @SuppressWarnings("FutureReturnValueIgnored") // a write fails only if the client has disconnected
         protected void channelRead0(ChannelHandlerContext context, WebSocketFrame frame) {
             switch (frame) {
                 case PingWebSocketFrame ping ->
                     context.writeAndFlush(new PongWebSocketFrame(ping.content().retain()));
                 case CloseWebSocketFrame close ->
                     context.writeAndFlush(close.retain()).addListener(ChannelFutureListener.CLOSE);
-                // some clients send what people type as text
+                // some clients send input as text frames
                 case BinaryWebSocketFrame _, TextWebSocketFrame _ -> take(frame.content());
                 default -> {
-                    // an answer to a ping, which nobody has sent
+                    // ignores unsolicited pongs
                 }
             }
         }

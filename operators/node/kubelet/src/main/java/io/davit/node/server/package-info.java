@@ -1,4 +1,4 @@
-/** What a node's agent answers over HTTPS: the paths of a kubelet, for the API server and whoever else may ask. */
+/** The kubelet's HTTPS API, for the API server and other authorized clients. */
 @NullMarked
 package io.davit.node.server;
 

@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** The StorageClass {@code local}, which is the default if there is no other, and its volumes. */
+/** Creates the {@code local} StorageClass, which is the default if there is no other, and provisions its volumes. */
 public final class LocalVolumes implements Controller {
 
     /** The annotation in which a real node names the directory that holds its volumes. */
@@ -41,7 +41,7 @@ public final class LocalVolumes implements Controller {
 
     private final String provisioner;
 
-    /** For simulated nodes: nothing is stored in the volumes. */
+    /** Creates the provisioner for simulated nodes, whose volumes have no backing storage. */
     public LocalVolumes() {
         this("simulated.davit.io/local");
     }
@@ -50,7 +50,7 @@ public final class LocalVolumes implements Controller {
         this.provisioner = provisioner;
     }
 
-    /** For real nodes: a volume is a directory on the node that its first pod is scheduled to. */
+    /** Returns the provisioner for real nodes, where a volume is a directory on the node of its first pod. */
     public static LocalVolumes onNodes() {
         return new LocalVolumes(ON_NODES);
     }
@@ -82,7 +82,7 @@ public final class LocalVolumes implements Controller {
         };
     }
 
-    /** Whether the claim waits for a volume from here. Some wait until a node is selected for their pod. */
+    /** Returns whether the PVC is ready to be provisioned here. Some wait until a node is selected for their pod. */
     private boolean isAsked(PersistentVolumeClaim claim, Watched<StorageClass> classes) {
         String volume = claim.getSpec().getVolumeName();
         Map<String, String> annotations =
@@ -98,7 +98,7 @@ public final class LocalVolumes implements Controller {
                                         .isPresent()));
     }
 
-    /** Whether the volume was made here and its claim is gone. */
+    /** Returns whether the volume was provisioned here and its PVC is deleted. */
     private boolean isLeft(PersistentVolume volume) {
         return volume.getMetadata().getAnnotations() != null
                 && provisioner.equals(volume.getMetadata().getAnnotations().get(PROVISIONED))
@@ -152,7 +152,7 @@ public final class LocalVolumes implements Controller {
         }
     }
 
-    /** False while no node is selected. */
+    /** Pins the volume to the selected node. Returns false if no node is selected yet. */
     private static boolean placeOnNode(Cluster cluster, PersistentVolumeClaim claim, PersistentVolume volume) {
         String name = claim.getMetadata().getAnnotations().get(SELECTED_NODE);
         if (name == null) {
@@ -179,7 +179,7 @@ public final class LocalVolumes implements Controller {
         return true;
     }
 
-    /** False if it is there already. */
+    /** Creates the object. Returns false if it already exists. */
     private static boolean create(Cluster cluster, HasMetadata object) {
         String path = Kind.of(object).path(null, "-");
         try {

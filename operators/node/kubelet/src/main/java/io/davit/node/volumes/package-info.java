@@ -1,4 +1,4 @@
-/** Makes the volumes that claims on simulated nodes ask for. */
+/** The provisioner of the {@code local} StorageClass. */
 @NullMarked
 package io.davit.node.volumes;
 

@@ -6,26 +6,30 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Optional;
 
-/** Says what becomes of requests. Its methods may block. */
+/** Routes HTTP requests. Its methods may block. */
 public interface Routes {
 
-    /** What becomes of a request. */
+    /** The result of routing a request. */
     sealed interface Destination permits Refusal, Backend {}
 
-    /** It is answered here. */
+    /** The request gets an error response from this server. */
     record Refusal(int code, String because) implements Destination {}
 
     /**
-     * It is handed on.
+     * The request is proxied.
      *
-     * @param address for one connection
-     * @param path that is asked for there
+     * @param address the backend address, valid for one connection
+     * @param path the path to request from the backend
      */
     record Backend(InetSocketAddress address, String path) implements Destination {}
 
-    /** @param client its address */
+    /**
+     * Routes a request.
+     *
+     * @param client the client's address
+     */
     Destination of(String client, Request request) throws IOException;
 
-    /** The certificate that a host shows. Without one, clients get one that they don't trust. */
+    /** Returns the certificate for a host. Without one, clients get an untrusted default certificate. */
     Optional<Credential> certificate(String host);
 }

@@ -34,14 +34,14 @@ import reactor.netty.http.server.HttpServerRequest;
 import reactor.netty.http.server.HttpServerResponse;
 import reactor.netty.tcp.SslProvider;
 
-/** Hands HTTP requests on to whoever {@link Routes} names. */
+/** A reverse proxy that forwards HTTP requests according to {@link Routes}. */
 public final class WebServer implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(WebServer.class);
 
     private static final Duration IDLE = Duration.ofSeconds(60);
 
-    /** These are between two neighbours. */
+    /** Hop-by-hop headers, which are not forwarded. */
     private static final Set<String> HOP_BY_HOP = Set.of(
             "connection",
             "keep-alive",
@@ -60,12 +60,12 @@ public final class WebServer implements AutoCloseable {
         this.routes = routes;
     }
 
-    /** Answers over HTTP. */
+    /** Serves HTTP. */
     public void listen(String address, int port) {
         bind(HttpServer.create(), address, port, false);
     }
 
-    /** Answers over HTTPS, with the certificate of the host that a client names. */
+    /** Serves HTTPS, selecting the certificate by SNI. */
     public void listenSecurely(String address, int port) {
         SslContext own = context(Keyring.inMemory(HostNames.of(List.of("ingress.local")), Clock.systemUTC())
                 .serving());
@@ -82,7 +82,9 @@ public final class WebServer implements AutoCloseable {
                 .bindNow());
     }
 
-    /** @param host null from clients that name none */
+    /**
+     * @param host null if the client does not use SNI
+     */
     private Future<SslProvider> find(@Nullable String host, SslContext otherwise, Promise<SslProvider> found) {
         Thread.ofVirtual().name("ingress-certificate").start(() -> {
             try {
@@ -135,7 +137,7 @@ public final class WebServer implements AutoCloseable {
                 .then();
     }
 
-    /** The host without its port. */
+    /** Returns the host without its port. */
     private static String host(HttpServerRequest request) {
         String host = request.requestHeaders().get(HttpHeaderNames.HOST, "").toLowerCase(Locale.ROOT);
         return host.startsWith("[") ? host.replaceAll("].*|\\[", "") : host.replaceAll(":.*", "");

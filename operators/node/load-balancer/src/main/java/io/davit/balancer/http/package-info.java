@@ -1,4 +1,4 @@
-/** Serves the web for Ingresses. */
+/** The HTTP reverse proxy for Ingresses. */
 @NullMarked
 package io.davit.balancer.http;
 

@@ -23,7 +23,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The names of a cluster, as CoreDNS answers for them.
+ * Resolves cluster DNS names as CoreDNS does.
  *
  * @see <a href="https://github.com/kubernetes/dns/blob/master/docs/specification.md">DNS-based service discovery</a>
  */
@@ -31,7 +31,7 @@ public final class ClusterNames {
 
     public static final String DOMAIN = "cluster.local";
 
-    /** Where clients ask. */
+    /** The cluster DNS Service. */
     public static final Key SERVER = new Key("kube-system", "kube-dns");
 
     private static final String ROOT = DOMAIN + ".";
@@ -43,7 +43,7 @@ public final class ClusterNames {
         this.network = network;
     }
 
-    /** @param name with or without a dot at its end */
+    /** Resolves a name, with or without a trailing dot. */
     public DnsAnswer answer(String name, RecordType type) {
         String full = name.toLowerCase(Locale.ROOT) + (name.endsWith(".") ? "" : ".");
         if (ReverseNames.isReverse(full)) {
@@ -65,7 +65,9 @@ public final class ClusterNames {
                 type);
     }
 
-    /** @param labels from the right */
+    /**
+     * @param labels the name's labels, from right to left
+     */
     private DnsAnswer inside(String name, List<String> labels, RecordType type) {
         return switch (labels.getFirst()) {
             case "svc" -> ofServices(name, labels, type);
@@ -138,7 +140,7 @@ public final class ClusterNames {
         return new DnsAnswer(Outcome.KNOWN, records, List.of());
     }
 
-    /** Whether a name is of a Service that is no alias itself: a chain of them has no end. */
+    /** Returns whether the name is that of a Service other than an ExternalName, whose chains could loop. */
     private boolean isService(String name) {
         return owner(name)
                 .flatMap(network::service)
@@ -146,7 +148,7 @@ public final class ClusterNames {
                 .isPresent();
     }
 
-    /** A port as SRV names have it; empty parts fit all. */
+    /** The port part of an SRV name. Empty parts match anything. */
     private record PortName(String name, String protocol) {
 
         boolean fits(@Nullable String otherName, @Nullable String otherProtocol) {
@@ -156,7 +158,7 @@ public final class ClusterNames {
         }
     }
 
-    /** An address and a port, and the name that SRV records give them. */
+    /** An address and port, with their SRV target name. */
     private record Place(String host, String address, int port) {}
 
     private static List<Place> ports(Service service, PortName wanted) {
@@ -261,12 +263,12 @@ public final class ClusterNames {
         return new DnsAnswer(Outcome.KNOWN, records.stream().filter(type::wants).toList(), List.of());
     }
 
-    /** Such as {@code db.shop.svc.cluster.local.} */
+    /** Returns the Service's fully qualified name, such as {@code db.shop.svc.cluster.local.} */
     public static String fullName(Key service) {
         return service.name() + "." + service.namespace() + ".svc." + ROOT;
     }
 
-    /** The Service whose name this is, or that of one of its endpoints, whether it exists or not. */
+    /** Returns the Service that a Service or endpoint name refers to, whether or not it exists. */
     public static Optional<Key> owner(String name) {
         String full = name.toLowerCase(Locale.ROOT) + (name.endsWith(".") ? "" : ".");
         if (!full.endsWith(".svc." + ROOT)) {

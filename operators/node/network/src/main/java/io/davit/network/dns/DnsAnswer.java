@@ -3,19 +3,19 @@ package io.davit.network.dns;
 import java.util.List;
 
 /**
- * What the cluster's DNS says.
+ * A response of the cluster DNS.
  *
- * @param additional what the client will ask next
+ * @param additional the records of the additional section
  */
 public record DnsAnswer(Outcome outcome, List<DnsRecord> records, List<DnsRecord> additional) {
 
-    /** Whether there is such a name. */
+    /** Whether the name exists. */
     public enum Outcome {
-        /** There is; it may have no records of the type that was asked for. */
+        /** The name exists, but may have no records of the requested type. */
         KNOWN,
-        /** There is none: NXDOMAIN. */
+        /** The name does not exist: NXDOMAIN. */
         UNKNOWN,
-        /** It is no name of the cluster. */
+        /** The name is outside the cluster domain. */
         ELSEWHERE
     }
 

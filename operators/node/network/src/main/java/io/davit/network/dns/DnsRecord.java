@@ -1,6 +1,6 @@
 package io.davit.network.dns;
 
-/** What a name stands for. Names end with a dot. */
+/** A DNS resource record. Names end with a dot. */
 public sealed interface DnsRecord {
 
     String name();

@@ -1,6 +1,6 @@
 package io.davit.network.dns;
 
-/** What can be asked for. */
+/** The supported DNS query types. */
 public enum RecordType {
     A,
     AAAA,

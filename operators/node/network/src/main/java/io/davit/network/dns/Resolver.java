@@ -12,10 +12,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a pod looks names up: what its {@code /etc/resolv.conf} says.
+ * A pod's resolver configuration, as in its {@code /etc/resolv.conf}.
  *
- * @param ofCluster whether it asks the cluster's DNS
- * @param dots a name with fewer is tried with the search domains first
+ * @param ofCluster whether it uses the cluster DNS
+ * @param dots {@code ndots}: a name with fewer dots is tried with the search domains first
  * @see <a href="https://kubernetes.io/docs/concepts/services-networking/dns-pod-service/">DNS for Services and pods</a>
  */
 public record Resolver(boolean ofCluster, List<String> searches, int dots) {
@@ -38,7 +38,7 @@ public record Resolver(boolean ofCluster, List<String> searches, int dots) {
         if (config != null) {
             searches.addAll(config.getSearches());
         }
-        // With the policy None a pod names its servers itself: they are taken for the cluster's.
+        // With dnsPolicy None the pod lists its own servers, which are assumed to be the cluster's.
         return new Resolver(
                 ofCluster || policy.equals("None"), searches.stream().distinct().toList(), dots(config, ofCluster));
     }
@@ -56,7 +56,7 @@ public record Resolver(boolean ofCluster, List<String> searches, int dots) {
                         .orElse(usual);
     }
 
-    /** The full names that are asked for, in this order, until one is known. */
+    /** Returns the fully qualified names to try, in order. */
     public List<String> candidates(String name) {
         if (name.endsWith(".")) {
             return List.of(name);
@@ -68,15 +68,15 @@ public record Resolver(boolean ofCluster, List<String> searches, int dots) {
     }
 
     /**
-     * What a name turned out to be.
+     * The result of a lookup.
      *
-     * @param name the full one that was found, or the last that was tried
-     * @param tried how many were asked for
-     * @param target the name outside of the cluster that it is an alias of; else empty
+     * @param name the fully qualified name that was found, or the last one tried
+     * @param tried the number of names tried
+     * @param target the external CNAME target, or an empty string
      */
     public record Found(Outcome outcome, String name, int tried, List<String> addresses, String target) {}
 
-    /** Looks a name up. Of names outside of the cluster only that is known that they are. */
+    /** Resolves a name. External names are only identified as external, not resolved. */
     public Found find(String name, ClusterNames names) {
         List<String> candidates = candidates(name);
         int tried = 0;

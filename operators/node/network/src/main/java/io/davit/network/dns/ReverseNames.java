@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Addresses as names: {@code 7.0.0.10.in-addr.arpa.} */
+/** Parses reverse DNS names such as {@code 7.0.0.10.in-addr.arpa.} */
 final class ReverseNames {
 
     private static final String FOUR = ".in-addr.arpa.";
@@ -17,7 +17,7 @@ final class ReverseNames {
         return name.endsWith(FOUR) || name.endsWith(SIX);
     }
 
-    /** Null if the name is of no single address. */
+    /** Returns the address, or null if the name does not denote a single address. */
     static @Nullable Ip read(String name) {
         boolean four = name.endsWith(FOUR);
         List<String> labels = Arrays.asList(name.substring(0, name.length() - (four ? FOUR : SIX).length())

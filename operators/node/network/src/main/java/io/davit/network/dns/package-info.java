@@ -1,4 +1,4 @@
-/** What names mean in a cluster. */
+/** Cluster DNS records and name resolution. */
 @NullMarked
 package io.davit.network.dns;
 

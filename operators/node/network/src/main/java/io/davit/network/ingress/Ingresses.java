@@ -18,7 +18,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the Ingresses of a cluster do with requests. The most exact host decides, then an exact path, then the longest one.
+ * Matches requests against a cluster's Ingresses. The most specific host wins, then an exact path, then the longest
+ * path.
  *
  * @see <a href="https://kubernetes.io/docs/concepts/services-networking/ingress/">Ingress</a>
  */
@@ -36,7 +37,7 @@ public final class Ingresses {
                 .collect(Collectors.toSet());
     }
 
-    /** A host's path, and the Ingress that has it. */
+    /** A host and path, with the Ingress that defines them. */
     private record Place(Ingress ingress, String host, PathRule path, IngressBackend backend) {
 
         String title() {
@@ -63,7 +64,7 @@ public final class Ingresses {
                         Rewrite.apply(place.ingress(), place.path(), request.path()));
             }
             if (!ofHost.isEmpty()) {
-                // Hosts that a rule names are that rule's, also for paths that it does not have.
+                // A rule owns its host, even for paths that it does not list.
                 break;
             }
         }
@@ -86,7 +87,7 @@ public final class Ingresses {
                                         + backend.getResource().getName());
     }
 
-    /** The hosts of rules that fit one, the most exact first. */
+    /** Returns the rule hosts that match a host, most specific first. */
     private static List<String> hosts(String host) {
         int dot = host.indexOf('.');
         return dot < 0 ? List.of(host, "") : List.of(host, "*" + host.substring(dot), "");
@@ -107,7 +108,7 @@ public final class Ingresses {
         return places;
     }
 
-    /** Those of an existing class, or of none. The oldest comes first, as it wins. */
+    /** Returns the Ingresses with an existing class or none, oldest first, because the oldest wins a conflict. */
     private List<Ingress> served() {
         return network.ingresses().stream()
                 .filter(this::serves)
@@ -116,13 +117,13 @@ public final class Ingresses {
                 .toList();
     }
 
-    /** Whether its class exists, or it names none. */
+    /** Returns whether the Ingress's class exists or is unset. */
     public boolean serves(Ingress ingress) {
         String name = classOf(ingress);
         return name == null || classes.contains(name);
     }
 
-    /** Null without one. */
+    /** Returns the Ingress's class, or null if it has none. */
     public static @Nullable String classOf(Ingress ingress) {
         String name = ingress.getSpec().getIngressClassName();
         return name != null || ingress.getMetadata().getAnnotations() == null

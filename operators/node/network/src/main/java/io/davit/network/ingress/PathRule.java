@@ -18,7 +18,7 @@ record PathRule(String path, String type) {
         return new PathRule(written.isEmpty() ? "/" : written, path.getPathType());
     }
 
-    /** Which of several that match is taken: an exact one, else the longest. */
+    /** Orders matching paths by precedence: exact first, then longest. */
     static Comparator<PathRule> order(boolean patterns) {
         Comparator<PathRule> longest =
                 Comparator.comparingInt((PathRule each) -> each.path().length()).reversed();
@@ -28,7 +28,9 @@ record PathRule(String path, String type) {
                         .thenComparing(longest);
     }
 
-    /** @param patterns whether the host's paths are regular expressions, as ingress-nginx has it */
+    /**
+     * @param patterns whether the host's paths are regular expressions, as in ingress-nginx
+     */
     boolean matches(String asked, boolean patterns) {
         if (patterns) {
             Pattern pattern = pattern();
@@ -41,12 +43,12 @@ record PathRule(String path, String type) {
         };
     }
 
-    /** Whether all elements of one path begin the other. */
+    /** Returns whether one path is an element-wise prefix of the other. */
     private static boolean isAbove(String prefix, String asked) {
         return asked.equals(prefix) || asked.startsWith(prefix + "/");
     }
 
-    /** The path as an expression that ignores case; null if it is none. */
+    /** Returns the path as a case-insensitive regular expression, or null if it is not a valid one. */
     @Nullable
     Pattern pattern() {
         try {

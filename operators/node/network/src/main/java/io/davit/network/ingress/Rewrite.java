@@ -7,7 +7,8 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * How ingress-nginx changes paths on their way. With one annotation on one Ingress, all paths of its hosts become regular expressions.
+ * Implements ingress-nginx's path rewriting. An annotation on one Ingress turns all paths of its hosts into regular
+ * expressions.
  *
  * @see <a href="https://kubernetes.github.io/ingress-nginx/examples/rewrite/">Rewrite</a>
  */
@@ -28,7 +29,10 @@ final class Rewrite {
                 || !annotation(ingress, TARGET).isEmpty();
     }
 
-    /** The whole path gives way to the target, in which {@code $1} and so on are groups of the rule's path. */
+    /**
+     * Replaces the entire path with the rewrite target, in which {@code $1} and so on refer to the rule's capture
+     * groups.
+     */
     static String apply(Ingress ingress, PathRule rule, String path) {
         String target = annotation(ingress, TARGET);
         Pattern pattern = target.isEmpty() ? null : rule.pattern();

@@ -3,14 +3,14 @@ package io.davit.network.ingress;
 import io.davit.operator.runtime.watch.Key;
 import io.fabric8.kubernetes.api.model.networking.v1.IngressServiceBackend;
 
-/** Where a request goes. */
+/** The result of routing a request. */
 public sealed interface Route {
 
     /**
-     * To a Service.
+     * A Service backend.
      *
-     * @param rule what sends it there, such as {@code shop.example/cart (Prefix)}
-     * @param path as the Service gets it
+     * @param rule the matching rule, such as {@code shop.example/cart (Prefix)}
+     * @param path the path that the Service receives
      */
     record ToService(Key ingress, String rule, IngressServiceBackend backend, String path) implements Route {
 
@@ -24,7 +24,7 @@ public sealed interface Route {
         }
     }
 
-    /** To an object that only the Ingress controller knows. */
+    /** A resource backend, which only the Ingress controller can interpret. */
     record ToResource(Key ingress, String rule, String resource) implements Route {
 
         @Override
@@ -33,7 +33,7 @@ public sealed interface Route {
         }
     }
 
-    /** The controller answers itself, usually with 404. */
+    /** No backend: the controller responds itself, usually with 404. */
     record Nowhere(String because) implements Route {
 
         @Override

@@ -19,16 +19,16 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The certificate that an Ingress shows for a host.
+ * The certificate that an Ingress serves for a host.
  *
- * @param secret null without one: the controller then shows a certificate of its own, which no client trusts
- * @param problem empty if the certificate is for the host
+ * @param secret null if there is none; the controller then serves its own untrusted certificate
+ * @param problem empty if the certificate is valid for the host
  */
 public record Tls(@Nullable Key secret, String problem) {
 
     private static final int DNS_NAME = 2;
 
-    /** The Secrets that an Ingress names for a host. */
+    /** Returns the TLS Secrets that an Ingress lists for a host. */
     public static List<Key> secrets(Ingress ingress, String host) {
         return ingress.getSpec().getTls().stream()
                 .filter(each ->
@@ -39,7 +39,7 @@ public record Tls(@Nullable Key secret, String problem) {
                 .toList();
     }
 
-    /** Looks at all Ingresses, as one of them may have the certificate for another's host. */
+    /** Finds the certificate for a host among all Ingresses, because one may provide it for another's host. */
     public static Tls of(String host, NetworkState network, Function<Key, Optional<Secret>> secrets) {
         Optional<Key> secret = network.ingresses().stream()
                 .flatMap(each -> secrets(each, host).stream())
@@ -52,7 +52,7 @@ public record Tls(@Nullable Key secret, String problem) {
         try {
             return problem(key, secrets.apply(key).orElse(null), host);
         } catch (RuntimeException e) {
-            // Many who may look at Ingresses may not read Secrets.
+            // Users who can read Ingresses often cannot read Secrets.
             return "the Secret " + key + " cannot be read: " + e.getMessage();
         }
     }
@@ -88,7 +88,7 @@ public record Tls(@Nullable Key secret, String problem) {
                         .toList();
     }
 
-    /** Whether a name is the host, or stands for it with a star in place of its first label. */
+    /** Returns whether a name matches the host, exactly or as a wildcard for its first label. */
     private static boolean covers(String name, String host) {
         int dot = host.indexOf('.');
         return name.equalsIgnoreCase(host)

@@ -1,4 +1,4 @@
-/** Where Ingresses send requests. */
+/** Ingress routing. */
 @NullMarked
 package io.davit.network.ingress;
 

@@ -18,21 +18,21 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Connections that a policy allows for a pod, in the terms of a packet filter.
+ * The connections that a NetworkPolicy allows for a pod, in packet filter terms.
  *
- * @param peers addresses or CIDR blocks of the other end
- * @param except blocks that are taken out of the peers
+ * @param peers the addresses or CIDR blocks of the other end
+ * @param except the blocks excluded from the peers
  * @param protocol {@code TCP}, {@code UDP} or {@code SCTP}; empty for any protocol and port
- * @param firstPort of the pod that is connected to, inclusive as is the last
+ * @param firstPort the start of the destination port range, which is inclusive at both ends
  */
 public record Allowance(Set<String> peers, Set<String> except, String protocol, int firstPort, int lastPort) {
 
     private static final int LAST = 65_535;
 
     /**
-     * What {@link Policies} allows between a pod and others than itself and its node.
+     * Returns what {@link Policies} allows between a pod and peers other than itself and its node.
      *
-     * @param pods all pods that have an address of their own
+     * @param pods all pods that have their own IP
      * @return empty if no policy isolates the pod in this direction
      */
     public static Optional<List<Allowance>> of(

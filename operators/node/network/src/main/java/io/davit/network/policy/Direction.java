@@ -7,21 +7,23 @@ import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicySpec;
 import java.util.List;
 import java.util.Locale;
 
-/** Which way a connection goes, seen from the pod that a policy selects. */
+/** The direction of a connection, relative to the pod that a policy selects. */
 public enum Direction {
     INGRESS,
     EGRESS;
 
-    /** Whether the policy isolates the pod in this direction. */
+    /** Returns whether the policy isolates the pod in this direction. */
     boolean isOf(NetworkPolicy policy, Pod pod) {
         NetworkPolicySpec spec = policy.getSpec();
-        // A selector that the API server has left out is empty: it selects all pods.
+        // An omitted selector is empty, and selects all pods.
         boolean selected = spec.getPodSelector() == null
                 || Selectors.match(spec.getPodSelector(), pod.getMetadata().getLabels());
         return selected && types(spec).contains(name());
     }
 
-    /** Those that the API server would have written: Ingress always, Egress where there are rules for it. */
+    /**
+     * Returns the policy types with the API server's defaults: always Ingress, and Egress if there are egress rules.
+     */
     private static List<String> types(NetworkPolicySpec spec) {
         List<String> given = spec.getPolicyTypes();
         if (given != null && !given.isEmpty()) {
@@ -32,7 +34,7 @@ public enum Direction {
                 : List.of(INGRESS.name(), EGRESS.name());
     }
 
-    /** Its rules in this direction, in order. */
+    /** Returns the policy's rules for this direction, in order. */
     List<Rule> rules(NetworkPolicy policy) {
         return this == INGRESS
                 ? policy.getSpec().getIngress().stream()

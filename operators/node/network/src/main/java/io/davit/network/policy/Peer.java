@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /** One end of a connection. */
 public sealed interface Peer {
 
-    /** A pod with a network of its own. */
+    /** A pod with its own network namespace. */
     record OfPod(Pod pod) implements Peer {
 
         @Override
@@ -33,9 +33,9 @@ public sealed interface Peer {
     }
 
     /**
-     * A node, or a pod that shares its network.
+     * A node, or a {@code hostNetwork} pod.
      *
-     * @param name as people call it
+     * @param name the display name
      */
     record OfNode(String node, Set<String> addresses, String name) implements Peer {
 
@@ -50,9 +50,9 @@ public sealed interface Peer {
     }
 
     /**
-     * Something outside of the cluster.
+     * A peer outside the cluster.
      *
-     * @param address null if it may be any that no rule names
+     * @param address null for any address that no rule lists
      */
     record Outside(@Nullable Ip address) implements Peer {
 
@@ -74,7 +74,7 @@ public sealed interface Peer {
 
     Collection<String> addresses();
 
-    /** The node that it is on; empty without one. */
+    /** Returns the peer's node, or an empty string. */
     String node();
 
     static Peer of(Node node) {
@@ -82,7 +82,7 @@ public sealed interface Peer {
         return new OfNode(name, Addresses.of(node), "node " + name);
     }
 
-    /** A pod on its node's network cannot be told from the node. */
+    /** Returns the peer for a pod. A {@code hostNetwork} pod is indistinguishable from its node. */
     static Peer of(Pod pod) {
         OfPod own = new OfPod(pod);
         return Addresses.sharesNodesNetwork(pod) ? new OfNode(own.node(), own.addresses(), own.toString()) : own;

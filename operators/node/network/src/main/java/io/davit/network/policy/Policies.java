@@ -7,8 +7,8 @@ import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import java.util.List;
 
 /**
- * Whether a cluster's network policies let connections through. Where Kubernetes leaves it open, this is what most network plugins do: ports and
- * addresses are those of the endpoint, after a Service's address was rewritten, and a client outside keeps its own.
+ * Evaluates NetworkPolicies. Where Kubernetes leaves behavior undefined, it follows most network plugins: policies see
+ * the endpoint's address and port after DNAT, and an external client's original address.
  *
  * @see <a href="https://kubernetes.io/docs/concepts/services-networking/network-policies/">Network policies</a>
  */
@@ -20,14 +20,14 @@ public final class Policies {
         this.network = network;
     }
 
-    /** Whether one may be left towards the other. */
+    /** Evaluates the source's egress policies. */
     public Verdict egress(Peer from, Peer to, Port port) {
         return from instanceof Peer.OfPod(var pod)
                 ? judge(pod, Direction.EGRESS, to, port)
                 : new Verdict.Exempt("policies are for pods with a network of their own");
     }
 
-    /** Whether the other may be reached from the one. */
+    /** Evaluates the destination's ingress policies. */
     public Verdict ingress(Peer from, Peer to, Port port) {
         return to instanceof Peer.OfPod(var pod)
                 ? judge(pod, Direction.INGRESS, from, port)

@@ -8,13 +8,13 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * The port that a connection comes to: a pod's, not a Service's.
+ * The destination port of a connection: the pod's port, not the Service's.
  *
- * @param names what the pod's containers call it
+ * @param names the names that the pod's containers give it
  */
 public record Port(int number, String protocol, List<String> names) {
 
-    /** A port with the names that it has in the pod. */
+    /** Returns a port with its names in the pod. */
     public static Port of(int number, String protocol, Pod pod) {
         return new Port(
                 number,
@@ -27,7 +27,7 @@ public record Port(int number, String protocol, List<String> names) {
                         .toList());
     }
 
-    /** Of all containers that run as long as the pod does. */
+    /** Returns the ports of the pod's app and sidecar containers. */
     public static Stream<ContainerPort> declared(Pod pod) {
         return Stream.concat(
                         pod.getSpec().getContainers().stream(),

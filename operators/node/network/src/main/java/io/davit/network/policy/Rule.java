@@ -11,16 +11,18 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** A rule of a policy: whoever is one of the peers may use one of the ports. None given means any. */
+/** A NetworkPolicy rule, which allows any of its peers on any of its ports. An empty list matches everything. */
 record Rule(List<NetworkPolicyPeer> peers, List<NetworkPolicyPort> ports) {
 
-    /** @param namespace the policy's own */
+    /**
+     * @param namespace the policy's namespace
+     */
     boolean allows(Peer peer, Port port, String namespace, NetworkState network) {
         return allows(peer, namespace, network)
                 && (isEmpty(ports) || ports.stream().anyMatch(each -> matches(each, port)));
     }
 
-    /** Whether the peer is one of the rule's, whatever the port. */
+    /** Returns whether the rule matches the peer, regardless of port. */
     boolean allows(Peer peer, String namespace, NetworkState network) {
         return isEmpty(peers) || peers.stream().anyMatch(each -> matches(each, peer, namespace, network));
     }

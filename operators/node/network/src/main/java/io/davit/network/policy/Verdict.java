@@ -5,10 +5,10 @@ import static java.util.stream.Collectors.joining;
 import io.davit.operator.runtime.watch.Key;
 import java.util.List;
 
-/** What network policies say about a connection in one direction. */
+/** The result of evaluating NetworkPolicies for a connection in one direction. */
 public sealed interface Verdict {
 
-    /** Policies have no say here. */
+    /** NetworkPolicies do not apply to the connection. */
     record Exempt(String because) implements Verdict {
 
         @Override
@@ -26,7 +26,9 @@ public sealed interface Verdict {
         }
     }
 
-    /** @param rule counted from 1 */
+    /**
+     * @param rule the rule's number, starting at 1
+     */
     record Allowed(Key policy, Direction direction, int rule) implements Verdict {
 
         @Override

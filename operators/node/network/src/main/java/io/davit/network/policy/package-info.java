@@ -1,4 +1,4 @@
-/** What network policies let through. */
+/** NetworkPolicy evaluation. */
 @NullMarked
 package io.davit.network.policy;
 

@@ -17,14 +17,14 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An endpoint behind one port of a Service.
+ * An endpoint of one Service port.
  *
- * @param node empty if it is on none
- * @param ready whether it takes new connections
- * @param ending whether it still answers while its pod ends
- * @param forZones the zones that it is meant for; empty without a hint
- * @param forNodes the nodes that it is meant for; empty without a hint
- * @param pod null if it is none
+ * @param node empty if it is not on a node
+ * @param ready whether it accepts new connections
+ * @param ending whether it is terminating but still serving
+ * @param forZones its zone hints; empty if it has none
+ * @param forNodes its node hints; empty if it has none
+ * @param pod null if it is not a pod
  */
 public record Backend(
         String address,
@@ -36,7 +36,7 @@ public record Backend(
         Set<String> forNodes,
         @Nullable Key pod) {
 
-    /** All of a port, whatever their state, each address once. */
+    /** Returns all endpoints of a port in any state, deduplicated by address. */
     public static List<Backend> of(Frontend frontend, List<EndpointSlice> slices) {
         String family = frontend.six() ? "IPv6" : "IPv4";
         Map<String, Backend> found = new LinkedHashMap<>();
@@ -90,7 +90,7 @@ public record Backend(
                 : null;
     }
 
-    /** Such as {@code 10.0.0.7:80} or {@code [fd00::7]:80}. */
+    /** Returns the address and port, such as {@code 10.0.0.7:80} or {@code [fd00::7]:80}. */
     @Override
     public String toString() {
         return (Frontend.isSix(address) ? "[" + address + "]" : address) + ":" + port;

@@ -5,25 +5,25 @@ import io.davit.model.name.Ip;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What a node does with a connection to a Service's port. Each says why. */
+/** What kube-proxy does with a connection to a Service port, and why. */
 public sealed interface Delivery {
 
     String because();
 
     /**
-     * It goes to one of these endpoints.
+     * The connection is forwarded to one of these endpoints.
      *
-     * @param masked whether the endpoint sees the node's address in place of the client's
+     * @param masked whether it is masqueraded (SNAT), so that the endpoint sees the node's address
      */
     record Sent(List<Backend> to, boolean masked, String because) implements Delivery {}
 
-    /** The client is told at once that there is nobody. */
+    /** The connection is rejected immediately. */
     record Rejected(String because) implements Delivery {}
 
-    /** The client waits in vain. */
+    /** The connection is dropped, and the client times out. */
     record Dropped(String because) implements Delivery {}
 
-    /** The kinds of addresses that a Service has. */
+    /** The types of Service addresses. */
     enum Door {
         CLUSTER_IP("ClusterIP"),
         EXTERNAL_IP("external IP"),
@@ -42,7 +42,7 @@ public sealed interface Delivery {
         }
     }
 
-    /** Where a client is. */
+    /** The location of a client relative to the cluster. */
     enum Side {
         POD,
         NODE,
@@ -50,9 +50,11 @@ public sealed interface Delivery {
     }
 
     /**
-     * @param all the endpoints of the port
-     * @param at the node that the connection comes to first
-     * @param client null if it is just anybody
+     * Decides what happens to a connection.
+     *
+     * @param all the port's endpoints
+     * @param at the first node that the connection reaches
+     * @param client null for an unspecified client
      */
     static Delivery of(Frontend frontend, Door door, Side side, @Nullable Ip client, List<Backend> all, Viewpoint at) {
         Usable usable = Usable.of(all, at);

@@ -11,7 +11,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A port of a Service as nodes know it: once for each address family.
+ * A Service port for one IP family, like kube-proxy's {@code ServicePort}.
  *
  * @param six whether the family is IPv6
  */
@@ -20,7 +20,7 @@ public record Frontend(Service service, ServicePort port, boolean six) {
     private static final String LOCAL = "Local";
     private static final int AFFINITY = 10_800;
 
-    /** All that nodes have rules for: none of a headless Service, or of one that is only another name. */
+    /** Returns the ports that kube-proxy programs; none for a headless or ExternalName Service. */
     public static List<Frontend> of(Service service) {
         List<Frontend> all = new ArrayList<>();
         if (!isAlias(service) && !isHeadless(service)) {
@@ -37,7 +37,7 @@ public record Frontend(Service service, ServicePort port, boolean six) {
         return "None".equals(service.getSpec().getClusterIP());
     }
 
-    /** Whether it is of the type ExternalName. */
+    /** Returns whether the Service has the type ExternalName. */
     public static boolean isAlias(Service service) {
         return "ExternalName".equals(service.getSpec().getType());
     }
@@ -58,12 +58,12 @@ public record Frontend(Service service, ServicePort port, boolean six) {
         return Key.of(service);
     }
 
-    /** Empty for the only port of a Service. */
+    /** Returns the port's name, which may be empty if the Service has only one port. */
     public String portName() {
         return Objects.requireNonNullElse(port.getName(), "");
     }
 
-    /** {@code TCP}, {@code UDP} or {@code SCTP}. */
+    /** Returns {@code TCP}, {@code UDP} or {@code SCTP}. */
     public String protocol() {
         return protocol(port.getProtocol());
     }
@@ -72,7 +72,7 @@ public record Frontend(Service service, ServicePort port, boolean six) {
         return Objects.requireNonNullElse(written, "TCP");
     }
 
-    /** As kube-proxy names it: {@code shop/db:pg}. */
+    /** Returns the name that kube-proxy uses, such as {@code shop/db:pg}. */
     public String name() {
         return key() + (portName().isEmpty() ? "" : ":" + portName());
     }
@@ -93,7 +93,7 @@ public record Frontend(Service service, ServicePort port, boolean six) {
         return addresses.stream().filter(each -> isSix(each) == six).toList();
     }
 
-    /** 0 without one. */
+    /** Returns the node port, or 0 if there is none. */
     public int nodePort() {
         return Objects.requireNonNullElse(port.getNodePort(), 0);
     }
@@ -110,7 +110,7 @@ public record Frontend(Service service, ServicePort port, boolean six) {
         return LOCAL.equals(service.getSpec().getExternalTrafficPolicy());
     }
 
-    /** For how many seconds a client keeps its endpoint; 0 if each connection may get another. */
+    /** Returns the session affinity timeout in seconds, or 0 without affinity. */
     public int affinity() {
         if (!"ClientIP".equals(service.getSpec().getSessionAffinity())) {
             return 0;
@@ -123,7 +123,7 @@ public record Frontend(Service service, ServicePort port, boolean six) {
                 : settings.getClientIP().getTimeoutSeconds();
     }
 
-    /** Whom the load balancer's addresses serve; empty for everybody. */
+    /** Returns the load balancer's allowed source ranges; empty allows all. */
     List<String> sourceRanges() {
         List<String> ranges = service.getSpec().getLoadBalancerSourceRanges();
         return ranges == null

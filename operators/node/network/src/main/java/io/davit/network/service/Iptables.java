@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/** One port's rules as {@code iptables-save} lists them: first those that send connections on, then those that refuse them. */
+/** Renders one port's rules as {@code iptables-save} lists them: forwarding rules first, then rejecting ones. */
 final class Iptables {
 
     private static final String MARK = "KUBE-MARK-MASQ";
@@ -98,7 +98,7 @@ final class Iptables {
         }
     }
 
-    /** Connections from outside hide their source, unless they stay on the node. */
+    /** Adds the rules for external traffic, which is masqueraded unless the traffic policy is Local. */
     private void external(boolean local) {
         String chain = "-A KUBE-EXT-" + hashed;
         String service = " -j KUBE-SVC-" + hashed;
@@ -199,7 +199,7 @@ final class Iptables {
         return "KUBE-SEP-" + RuleFormat.hash(frontend.name() + protocol + endpoint, 16);
     }
 
-    /** 1/n as the kernel keeps it, in parts of 2³¹. */
+    /** Formats 1/n as the kernel stores it, in units of 2⁻³¹. */
     private static String probability(int n) {
         double unit = 1L << 31;
         return String.format(Locale.ROOT, "%.11f", Math.round(unit / n) / unit);

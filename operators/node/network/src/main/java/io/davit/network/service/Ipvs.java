@@ -4,7 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** One port's virtual servers as {@code ipvsadm -Ln} shows them, then its entries in the IP sets that decide whose source is hidden. */
+/**
+ * Renders one port's virtual servers as {@code ipvsadm -Ln} lists them, then its entries in the IP sets that control
+ * masquerading.
+ */
 final class Ipvs {
 
     private final Frontend frontend;

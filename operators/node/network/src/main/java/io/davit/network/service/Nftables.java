@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-/** One port's elements in the maps of kube-proxy's table, and its chains, as {@code nft list table} shows them. */
+/** Renders one port's map elements and chains in kube-proxy's table, as {@code nft list table} lists them. */
 final class Nftables {
 
     private final Frontend frontend;
@@ -194,7 +194,7 @@ final class Nftables {
         return named("__" + endpoint.address().replace(':', '.') + "/" + endpoint.port());
     }
 
-    /** A chain's name after its kind: a hash, then what it is of. */
+    /** Returns the part of a chain name after its type: a hash, then the Service port. */
     private String named(String more) {
         String name = frontend.key() + "/" + protocol + "/" + frontend.portName() + more;
         return RuleFormat.hash(name, 8) + "-" + name;

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** The rules for Services that one node has. Those of a Service are made anew only when it or its endpoints have changed. */
+/** The Service rules of one node. A Service's rules are recomputed only when it or its endpoints change. */
 public final class NodeRules {
 
     private final NetworkState network;
@@ -22,10 +22,12 @@ public final class NodeRules {
         this.node = node;
     }
 
-    /** Rules, and what they were made of. */
+    /** Cached rules, with the objects that they were computed from. */
     private record Made(Service service, List<EndpointSlice> slices, List<PortRules> rules) {
 
-        /** Objects that changed are others. */
+        /**
+         * Returns whether the inputs are unchanged. Compares by identity, because a changed object is a new instance.
+         */
         @SuppressWarnings("ReferenceEquality")
         boolean isOf(Service other, List<EndpointSlice> others) {
             if (service != other || slices.size() != others.size()) {
@@ -40,7 +42,7 @@ public final class NodeRules {
         }
     }
 
-    /** One for each port and address family; none if there is no such Service. */
+    /** Returns the rules for each port and IP family; empty if the Service does not exist. */
     public List<PortRules> of(Key service) {
         Service present = network.service(service).orElse(null);
         if (present == null) {
@@ -62,7 +64,7 @@ public final class NodeRules {
         return new Made(service, slices, rules);
     }
 
-    /** As text that is compared with a real node's. */
+    /** Renders the rules, for comparison with those of a real node. */
     public String text(Key service, RuleFormat format) {
         List<String> lines = new ArrayList<>();
         of(service).forEach(port -> lines.addAll(format.lines(port)));

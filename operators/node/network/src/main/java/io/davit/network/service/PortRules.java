@@ -1,9 +1,9 @@
 package io.davit.network.service;
 
-/** What a node's rules for one port of a Service are made of. */
+/** The inputs of a node's rules for one Service port. */
 public record PortRules(Frontend frontend, Usable usable) {
 
-    /** Whether connections that come to the node from outside have rules of their own. */
+    /** Returns whether external traffic has its own rules. */
     boolean hasOuterRules() {
         return frontend.isReachableFromOutside();
     }

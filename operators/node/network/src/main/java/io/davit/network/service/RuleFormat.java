@@ -7,18 +7,18 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * The modes of kube-proxy. Rules read as the tool of each mode lists them on a node. {@value #PODS} stands for the range of pods that kube-proxy was
- * started with, which the API does not tell.
+ * The kube-proxy modes. Rules are rendered as each mode's tool lists them. {@value #PODS} stands for kube-proxy's
+ * cluster CIDR, which the API does not expose.
  */
 public enum RuleFormat {
 
-    /** As {@code nft list table ip kube-proxy} has them. */
+    /** The format of {@code nft list table ip kube-proxy}. */
     NFTABLES,
 
-    /** As {@code iptables-save} has them. */
+    /** The format of {@code iptables-save}. */
     IPTABLES,
 
-    /** As {@code ipvsadm -Ln} and {@code ipset list} have them. */
+    /** The formats of {@code ipvsadm -Ln} and {@code ipset list}. */
     IPVS;
 
     public static final String PODS = "CLUSTER-CIDR";
@@ -38,7 +38,7 @@ public enum RuleFormat {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** The first characters of the text's SHA-256 in base 32: chains have short names. */
+    /** Returns a prefix of the string's SHA-256 hash in Base32, because chain names are limited in length. */
     static String hash(String text, int length) {
         byte[] digest;
         try {

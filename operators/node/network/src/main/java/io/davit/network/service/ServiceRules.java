@@ -15,7 +15,7 @@ public final class ServiceRules {
     private final Map<String, List<String>> chains = new TreeMap<>();
     private final Map<String, Integer> affinities = new TreeMap<>();
 
-    /** Where two Services claim the same address and port, the one that was added first keeps it. */
+    /** Adds a port's rules. If two Services use the same address and port, the first one added wins. */
     public void add(PortRules port) {
         if (port.frontend().six()) {
             return;
@@ -32,24 +32,24 @@ public final class ServiceRules {
                 .forEach(name -> affinities.put(name, port.frontend().affinity()));
     }
 
-    /** Comments are left out: nft rejects long ones. */
+    /** Adds a map element without its comment, because nft rejects long comments. */
     private void add(String map, String element) {
         int verdict = element.lastIndexOf(" : ");
         String key = element.substring(0, verdict).split(" comment ", 2)[0];
         maps.computeIfAbsent(map, any -> new TreeMap<>()).putIfAbsent(key, element.substring(verdict + 3));
     }
 
-    /** The verdicts of a map such as {@code service-ips}, by key. */
+    /** Returns the verdicts of a map such as {@code service-ips}, by key. */
     public Map<String, String> map(String name) {
         return Collections.unmodifiableMap(maps.getOrDefault(name, Map.of()));
     }
 
-    /** The rules of each chain. */
+    /** Returns the rules of each chain. */
     public Map<String, List<String>> chains() {
         return Collections.unmodifiableMap(chains);
     }
 
-    /** The sets that remember clients of an endpoint, each with its timeout in seconds. */
+    /** Returns the session affinity sets, each with its timeout in seconds. */
     public Map<String, Integer> affinitySets() {
         return Collections.unmodifiableMap(affinities);
     }

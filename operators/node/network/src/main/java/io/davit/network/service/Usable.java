@@ -6,12 +6,12 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * The endpoints that a node gives connections to.
+ * The endpoints to which a node routes connections.
  *
- * @param cluster where connections may leave the node
- * @param local where they have to stay on it
- * @param any whether some node has one
- * @param near why others are left out, if hints are followed: the node or the zone; else empty
+ * @param cluster the endpoints for the Cluster traffic policy
+ * @param local the endpoints for the Local traffic policy
+ * @param any whether any node has an endpoint
+ * @param near the node or zone to which topology hints restrict the endpoints; empty if hints do not apply
  * @see <a href="https://kubernetes.io/docs/reference/networking/virtual-ips/">Virtual IPs and service proxies</a>
  */
 public record Usable(List<Backend> cluster, List<Backend> local, boolean any, String near) {
@@ -39,7 +39,7 @@ public record Usable(List<Backend> cluster, List<Backend> local, boolean any, St
                 near);
     }
 
-    /** Those that are ready; if there are none, those that still answer while they end. */
+    /** Returns the ready endpoints or, if there are none, those that are terminating but still serving. */
     private static List<Backend> readyOrEnding(List<Backend> all, Predicate<Backend> where) {
         List<Backend> ready = all.stream().filter(where).filter(Backend::ready).toList();
         return ready.isEmpty()
@@ -47,7 +47,7 @@ public record Usable(List<Backend> cluster, List<Backend> local, boolean any, St
                 : ready;
     }
 
-    /** Hints count only if every endpoint has one, and one of them is for here. */
+    /** Returns whether hints apply: every endpoint must have one, and at least one must match this location. */
     private static boolean hinted(List<Backend> ready, Function<Backend, Set<String>> hints, String here) {
         return !here.isEmpty()
                 && ready.stream().noneMatch(each -> hints.apply(each).isEmpty())

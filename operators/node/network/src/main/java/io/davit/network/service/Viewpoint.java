@@ -5,13 +5,13 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * The node whose rules a connection meets.
+ * The node whose proxy rules apply to a connection.
  *
- * @param zone empty if the node is in none
+ * @param zone empty if the node has no zone
  */
 public record Viewpoint(String node, String zone) {
 
-    /** No node in particular. */
+    /** An unspecified node. */
     public static final Viewpoint ANY = new Viewpoint("", "");
 
     public static Viewpoint of(Node node) {

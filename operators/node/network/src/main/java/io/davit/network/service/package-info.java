@@ -1,4 +1,4 @@
-/** What each node does with connections to Services. */
+/** kube-proxy's logic: how each node routes connections to Services. */
 @NullMarked
 package io.davit.network.service;
 

@@ -15,14 +15,14 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The addresses of objects, as canonical texts. */
+/** Extracts the IP addresses of objects, in canonical form. */
 public final class Addresses {
 
     private static final Set<String> OF_NODES = Set.of("InternalIP", "ExternalIP");
 
     private Addresses() {}
 
-    /** Those that are addresses, each once. */
+    /** Returns the distinct valid addresses, in canonical form. */
     private static Set<String> canonical(Stream<@Nullable String> texts) {
         Set<String> addresses = new LinkedHashSet<>();
         texts.forEach(text -> {
@@ -42,7 +42,7 @@ public final class Addresses {
                         .map(each -> each.getAddress()));
     }
 
-    /** Also those of its node, if it shares that one's network. */
+    /** Returns the pod's IPs, including its node's for a {@code hostNetwork} pod. */
     public static Set<String> of(Pod pod) {
         return pod.getStatus() == null
                 ? Set.of()
@@ -55,14 +55,14 @@ public final class Addresses {
         return Boolean.TRUE.equals(pod.getSpec().getHostNetwork());
     }
 
-    /** Whether the pod has succeeded or failed: its address may be another's by now. */
+    /** Returns whether the pod has succeeded or failed, so that its IP may have been reassigned. */
     public static boolean hasEnded(Pod pod) {
         return pod.getStatus() != null
                 && ("Succeeded".equals(pod.getStatus().getPhase())
                         || "Failed".equals(pod.getStatus().getPhase()));
     }
 
-    /** The cluster IPs; none for headless Services. */
+    /** Returns the cluster IPs; none for a headless Service. */
     public static Set<String> ofCluster(Service service) {
         List<String> all = service.getSpec().getClusterIPs();
         return canonical(
@@ -74,12 +74,12 @@ public final class Addresses {
         return all == null ? Set.of() : canonical(all.stream());
     }
 
-    /** The addresses of its load balancer. */
+    /** Returns the Service's load balancer IPs. */
     public static Set<String> ofBalancer(Service service) {
         return canonical(balancer(service).map(LoadBalancerIngress::getIp));
     }
 
-    /** Those of them whose connections a node takes over by itself, without a way through the load balancer. */
+    /** Returns the load balancer IPs that nodes route directly, bypassing the load balancer. */
     public static Set<String> ofBalancerOnNodes(Service service) {
         return canonical(balancer(service)
                 .filter(each -> !"Proxy".equals(each.getIpMode()))

@@ -12,7 +12,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Objects of one kind by their key, and by whatever else they are looked for. A change costs as much as the object has terms. */
+/**
+ * Stores objects of one kind by key, with a secondary index. The cost of an update is proportional to the object's
+ * index terms.
+ */
 final class Indexed<T extends HasMetadata> {
 
     private final Class<T> kind;
@@ -20,7 +23,9 @@ final class Indexed<T extends HasMetadata> {
     private final Map<Key, T> byKey = new ConcurrentHashMap<>();
     private final Map<String, Map<Key, T>> byTerm = new ConcurrentHashMap<>();
 
-    /** @param terms under which an object is found */
+    /**
+     * @param terms returns an object's index terms
+     */
     Indexed(Class<T> kind, Function<T, Set<String>> terms) {
         this.kind = kind;
         this.terms = terms;
@@ -55,7 +60,7 @@ final class Indexed<T extends HasMetadata> {
         return Optional.ofNullable(byKey.get(key));
     }
 
-    /** Sorted by namespace and name. */
+    /** Returns the objects with an index term, sorted by namespace and name. */
     List<T> find(String term) {
         return sorted(byTerm.getOrDefault(term, Map.of()).values());
     }

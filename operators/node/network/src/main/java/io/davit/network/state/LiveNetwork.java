@@ -8,7 +8,9 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The objects of a running cluster that decide about connections, as they are now. They are indexed only from the first call of {@link #state} on. */
+/**
+ * Keeps a {@link NetworkState} in sync with a running cluster. Indexing starts with the first call to {@link #state}.
+ */
 public final class LiveNetwork {
 
     private final NetworkState state;
@@ -21,15 +23,15 @@ public final class LiveNetwork {
 
     private record Followed<T extends HasMetadata>(Class<T> kind, Watched<T> objects) {}
 
-    /** All that decides about connections. To be called while a controller starts. */
+    /** Watches all kinds that affect connectivity. Must be called during controller startup. */
     public static LiveNetwork of(Cluster cluster) {
         return of(cluster, NetworkState.KINDS, new NetworkState());
     }
 
     /**
-     * Only some kinds of objects.
+     * Watches only the given kinds.
      *
-     * @param state where they are kept
+     * @param state the store for the objects
      */
     public static LiveNetwork of(Cluster cluster, List<Class<? extends HasMetadata>> kinds, NetworkState state) {
         LiveNetwork network = new LiveNetwork(state);
@@ -53,7 +55,7 @@ public final class LiveNetwork {
         }
     }
 
-    /** Follows the cluster from now on. */
+    /** Returns the state, which is kept up to date from now on. */
     public synchronized NetworkState state() {
         if (!used) {
             used = true;
@@ -62,7 +64,7 @@ public final class LiveNetwork {
         return state;
     }
 
-    /** Whether all objects are known. */
+    /** Returns whether the caches have synced. */
     public boolean isComplete() {
         return kinds.stream().allMatch(each -> each.objects().isHealthy());
     }

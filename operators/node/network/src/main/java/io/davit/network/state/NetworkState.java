@@ -18,12 +18,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The objects that decide about connections. They change one at a time, and a change costs the same however many others there are. Any thread may read
- * and change them.
+ * An index of the objects that affect connectivity. The cost of an update is independent of the number of objects.
+ * Thread-safe.
  */
 public final class NetworkState {
 
-    /** What {@code explain} has to read; Secrets come one by one. */
+    /** The kinds that {@code explain} lists. Secrets are fetched individually. */
     public static final List<Class<? extends HasMetadata>> KINDS = List.of(
             Namespace.class,
             Node.class,
@@ -58,7 +58,7 @@ public final class NetworkState {
             IngressClass.class, ingressClasses,
             Secret.class, secrets);
 
-    /** Adds an object, or takes the place of an older state of it. */
+    /** Adds or replaces an object. */
     public void put(HasMetadata object) {
         of(object.getClass()).put(object);
     }
@@ -106,7 +106,7 @@ public final class NetworkState {
         return pods.get(key);
     }
 
-    /** The pod that has an address of its own. */
+    /** Finds the pod with this IP, excluding {@code hostNetwork} pods. */
     public Optional<Pod> podAt(String address) {
         return pods.find(address).stream().findFirst();
     }
@@ -115,7 +115,7 @@ public final class NetworkState {
         return pods.find(namespace);
     }
 
-    /** The pods that share a node's network. */
+    /** Returns a node's {@code hostNetwork} pods. */
     public List<Pod> podsOnNetworkOf(String node) {
         return pods.find(Addresses.onNetworkOf(node));
     }
@@ -128,14 +128,14 @@ public final class NetworkState {
         return services.get(key);
     }
 
-    /** The namespaces that have a Service of this name. */
+    /** Returns the namespaces that have a Service with this name. */
     public List<String> namespacesWithService(String name) {
         return services.find(Addresses.named(name)).stream()
                 .map(service -> service.getMetadata().getNamespace())
                 .toList();
     }
 
-    /** Those whose cluster IP, external IP or load balancer has the address. */
+    /** Returns the Services with this cluster IP, external IP or load balancer IP. */
     public List<Service> servicesAt(String address) {
         return services.find(address);
     }
@@ -152,7 +152,7 @@ public final class NetworkState {
         return slices.find(address);
     }
 
-    /** The Service that a slice belongs to. */
+    /** Returns the Service that an EndpointSlice belongs to. */
     public static Optional<Key> serviceOf(EndpointSlice slice) {
         return Optional.ofNullable(
                         Objects.requireNonNullElse(slice.getMetadata().getLabels(), Map.<String, String>of())

@@ -1,4 +1,4 @@
-/** What is known of a cluster's network. */
+/** An indexed view of a cluster's network objects. */
 @NullMarked
 package io.davit.network.state;
 

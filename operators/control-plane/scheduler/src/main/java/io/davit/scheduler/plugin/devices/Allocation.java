@@ -19,9 +19,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one claim has been given, in the form of its status.
+ * Builds the allocation result for a ResourceClaim's status.
  *
- * @param node that the pod goes to
+ * @param node the pod's selected node
  */
 record Allocation(ResourceClaim claim, List<DeviceSearch.Choice> choices, Stock stock, String node) {
 
@@ -49,7 +49,7 @@ record Allocation(ResourceClaim claim, List<DeviceSearch.Choice> choices, Stock 
                 .build();
     }
 
-    /** That of the classes, then that of the claim. What is for all requests names none. */
+    /** Returns the configuration of the DeviceClasses, then that of the claim. An entry for all requests lists none. */
     private List<DeviceAllocationConfiguration> configuration() {
         Map<String, List<String>> classes = new LinkedHashMap<>();
         for (Wish wish :
@@ -73,7 +73,7 @@ record Allocation(ResourceClaim claim, List<DeviceSearch.Choice> choices, Stock 
         return requests.size() == claim.getSpec().getDevices().getRequests().size() ? List.of() : requests;
     }
 
-    /** From where all of the devices can be used; null for everywhere. */
+    /** Returns the selector of the nodes that can access all allocated devices, or null for all nodes. */
     private @Nullable NodeSelector nodes() {
         NodeSelectorTerm all = new NodeSelectorTerm();
         for (DeviceSearch.Choice choice : choices) {

@@ -12,17 +12,17 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** A device that a node can use. */
+/** A device that a node can access. */
 record Candidate(Id id, Device device, ResourceSliceSpec slice) {
 
-    /** A device's name among all of a cluster. */
+    /** The cluster-wide identifier of a device. */
     record Id(String driver, String pool, String device) {
 
         static Id of(DeviceRequestAllocationResult result) {
             return new Id(result.getDriver(), result.getPool(), result.getDevice());
         }
 
-        /** As messages name it. */
+        /** Returns the form used in messages. */
         @Override
         public String toString() {
             return driver + "/" + pool + "/" + device;
@@ -33,13 +33,13 @@ record Candidate(Id id, Device device, ResourceSliceSpec slice) {
         return new Candidate(new Id(slice.getDriver(), slice.getPool().getName(), device.getName()), device, slice);
     }
 
-    /** The one node that it belongs to; null if there is none such. */
+    /** Returns the node that the device is local to, or null. */
     @Nullable
     String nodeName() {
         return isPlacedItself() ? device.getNodeName() : slice.getNodeName();
     }
 
-    /** The nodes that it can be used from; null where a name or nothing says so. */
+    /** Returns the selector of the nodes that can access the device, or null if it has none. */
     @Nullable
     NodeSelector nodes() {
         return isPlacedItself() ? device.getNodeSelector() : slice.getNodeSelector();
@@ -53,7 +53,10 @@ record Candidate(Id id, Device device, ResourceSliceSpec slice) {
         return Boolean.TRUE.equals(slice.getPerDeviceNodeSelection());
     }
 
-    /** An attribute by its full name, such as {@code gpu.example.com/model}; null if the device does not have it. */
+    /**
+     * Returns an attribute by its qualified name, such as {@code gpu.example.com/model}, or null if the device does not
+     * have it.
+     */
     @Nullable
     Object attribute(String name) {
         Map<String, DeviceAttribute> attributes = Objects.requireNonNullElse(device.getAttributes(), Map.of());

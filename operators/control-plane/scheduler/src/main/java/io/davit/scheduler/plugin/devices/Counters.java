@@ -7,7 +7,7 @@ import java.math.BigDecimal;
 import java.util.HashMap;
 import java.util.Map;
 
-/** What is left of that which several devices share, such as the memory of a card that can be cut into parts. */
+/** The remaining shared counters of partitionable devices, such as the memory of a GPU. */
 final class Counters {
 
     private final Map<Name, BigDecimal> left;
@@ -35,7 +35,7 @@ final class Counters {
         }
     }
 
-    /** Takes what the device needs; false if there is not enough, and then nothing is taken. */
+    /** Consumes the device's counters. Returns false, and consumes nothing, if any is insufficient. */
     boolean take(Candidate device) {
         if (device.device().getConsumesCounters().isEmpty()) {
             return true;

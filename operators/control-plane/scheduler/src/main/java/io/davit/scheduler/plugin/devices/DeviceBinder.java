@@ -16,13 +16,13 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 
-/** Writes which devices claims have, and who may use them. */
+/** Writes the allocations and reservations of ResourceClaims. */
 public final class DeviceBinder {
 
     private static final String MANAGER = "kube-scheduler";
     private static final Kind<ResourceClaim> KIND = Kind.of(ResourceClaim.class);
 
-    /** Keeps a claim while it has devices. */
+    /** The finalizer that protects an allocated claim. */
     private static final String FINALIZER = "resource.kubernetes.io/delete-protection";
 
     private final Cluster cluster;
@@ -33,7 +33,7 @@ public final class DeviceBinder {
         this.claims = claims;
     }
 
-    /** @return false if somebody else changed one of the claims, or it is gone */
+    /** Writes the claims. Returns false if one was modified concurrently or deleted. */
     public boolean write(List<ResourceClaim> promised) {
         try {
             promised.forEach(this::write);
@@ -65,16 +65,16 @@ public final class DeviceBinder {
                 .build());
     }
 
-    /** Drivers have a while from then on to prepare the devices. */
+    /** Returns the allocation timestamp, at which the drivers' binding timeout starts. */
     private String allocated(ResourceClaim claim) {
         String before = claim.getStatus().getAllocation().getAllocationTimestamp();
         return before == null ? cluster.now().truncatedTo(ChronoUnit.SECONDS).toString() : before;
     }
 
     /**
-     * How long to wait until drivers have prepared the devices; empty when all is done.
+     * Returns how long to wait for drivers to prepare the devices, or empty if they are ready.
      *
-     * @throws Failure when that failed; then the devices are given back
+     * @throws Failure if preparation failed; the devices are then deallocated
      */
     public Optional<Duration> preparation(List<ResourceClaim> used) {
         try {
@@ -85,7 +85,7 @@ public final class DeviceBinder {
         }
     }
 
-    /** Gives the claim's devices back, because its only pod does not fit where they are. */
+    /** Deallocates a claim whose only pod does not fit on the nodes that can access its devices. */
     public void release(ResourceClaim claim) {
         try {
             replaceStatus(

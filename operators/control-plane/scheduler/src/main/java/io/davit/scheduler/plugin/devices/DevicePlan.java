@@ -9,12 +9,12 @@ import io.fabric8.kubernetes.api.model.resource.v1.ResourceClaimBuilder;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What becomes of a pod's claims when it gets a node. */
+/** Computes the updates to a pod's ResourceClaims for a selected node. */
 public final class DevicePlan {
 
     private DevicePlan() {}
 
-    /** The claims that change, with their new status: they have their devices, and the pod may use them. */
+    /** Returns the claims that change, allocated and reserved for the pod. */
     public static List<ResourceClaim> of(PodDemand pod, NodeState node, ClusterState cluster) {
         PodClaims claims = PodClaims.of(pod.pod(), cluster.known().resourceClaims());
         if (claims.all().isEmpty()) {

@@ -23,17 +23,17 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds devices of one node for claims that have none.
+ * Allocates the devices of one node to unallocated ResourceClaims.
  *
- * <p>It takes one device after the other, in the order in which drivers list them, and steps back where the rest of the requests cannot be
- * fulfilled any more. So the first solution wins, and one is found if there is any.
+ * <p>It tries devices in the order in which drivers list them, and backtracks when the remaining requests cannot be
+ * satisfied. The first solution wins, and one is found if any exists.
  */
 final class DeviceSearch {
 
-    /** The most devices that one claim can be given. */
+    /** The maximum number of devices per claim. */
     private static final int MOST_DEVICES = 32;
 
-    /** Rather none than a search without end: claims may be made so that there are billions of ways to try. */
+    /** Bounds the search, because a claim can have billions of combinations. */
     private static final int MOST_STEPS = 100_000;
 
     private final List<ResourceClaim> claims;
@@ -46,7 +46,9 @@ final class DeviceSearch {
     private final List<Choice> chosen = new ArrayList<>();
     private int steps;
 
-    /** @param claim which of the claims gets the device */
+    /**
+     * @param claim the index of the claim that gets the device
+     */
     record Choice(int claim, Wish wish, Candidate device) {}
 
     DeviceSearch(List<ResourceClaim> claims, NodeState node, Stock stock) {
@@ -57,7 +59,7 @@ final class DeviceSearch {
         this.counters = stock.counters().copy();
     }
 
-    /** What the claims get; empty if the node does not have it. */
+    /** Returns the allocated devices, or empty if the node cannot satisfy the claims. */
     Optional<List<Choice>> find() {
         return fulfil(0, 0) ? Optional.of(List.copyOf(chosen)) : Optional.empty();
     }
@@ -116,7 +118,7 @@ final class DeviceSearch {
                         || !stock.taken().contains(choice.device().id()));
     }
 
-    /** Whether the claim's constraints hold for this device beside those that it has been given. */
+    /** Returns whether the device satisfies the claim's constraints, given the devices already chosen. */
     private boolean isAllowed(Choice choice) {
         return claims.get(choice.claim()).getSpec().getDevices().getConstraints().stream()
                 .allMatch(constraint -> isAllowed(choice, constraint));
@@ -136,10 +138,10 @@ final class DeviceSearch {
                         .allMatch(other -> value.equals(other.device().attribute(name)) == same);
     }
 
-    /** The node's devices that are what a request asks for, whoever has them. */
+    /** Returns the node's devices that match a request, whether allocated or not. */
     private List<Candidate> matching(Wish wish, ResourceClaim claim) {
         if (wish.all() && stock.inventory().isChanging(node)) {
-            return List.of(); // nobody knows what all are
+            return List.of(); // the complete set of devices is unknown
         }
         DeviceClass type = stock.deviceClass(wish.className()).orElse(null);
         if (type == null) {

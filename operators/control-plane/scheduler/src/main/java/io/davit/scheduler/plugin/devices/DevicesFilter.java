@@ -14,9 +14,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Keeps pods on nodes that have the devices which their claims ask for, or have been given.
+ * The {@code DynamicResources} filter: accepts nodes that can access the devices that the pod's ResourceClaims request
+ * or are allocated.
  *
- * @see <a href="https://kubernetes.io/docs/concepts/scheduling-eviction/dynamic-resource-allocation/">Dynamic resource allocation</a>
+ * @see <a href="https://kubernetes.io/docs/concepts/scheduling-eviction/dynamic-resource-allocation/">Dynamic resource
+ *     allocation</a>
  */
 public final class DevicesFilter {
 
@@ -72,14 +74,14 @@ public final class DevicesFilter {
                 .findFirst();
     }
 
-    /** Whether the devices that the claim has, if it has any, can be used from the node. */
+    /** Returns whether the node can access the claim's allocated devices, if any. */
     private static boolean isAvailable(ResourceClaim claim, NodeState node) {
         NodeSelector nodes =
                 PodClaims.isAllocated(claim) ? claim.getStatus().getAllocation().getNodeSelector() : null;
         return nodes == null || Inventory.isSelected(node, nodes);
     }
 
-    /** A claim of the pod that binds it to nodes where it does not fit, though nobody else uses the claim. */
+    /** Returns an allocated claim that no other pod uses and that restricts the pod to nodes where it does not fit. */
     public static Optional<ResourceClaim> idle(PodDemand pod, ClusterState cluster) {
         return PodClaims.of(pod.pod(), cluster.known().resourceClaims()).all().stream()
                 .filter(claim -> PodClaims.isAllocated(claim)
@@ -89,7 +91,7 @@ public final class DevicesFilter {
                 .findFirst();
     }
 
-    /** What the failure text says of claims, for a pod that fits nowhere. */
+    /** Returns the part of an unschedulable pod's message that is about its claims. */
     public static String outlook(PodDemand pod, ClusterState cluster) {
         if (!PodClaims.areUsed(pod.pod())) {
             return "no new claims to deallocate";

@@ -13,12 +13,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Evaluates the expressions that choose devices. */
+/** Evaluates the CEL expressions of device selectors. */
 final class Expressions {
 
     private static final int MOST = 200;
 
-    /** Few are in use at a time. The one that was not used for longest goes first. */
+    /** An LRU cache of compiled expressions. */
     private static final Map<String, Compilation> COMPILED =
             Collections.synchronizedMap(new LinkedHashMap<>(16, 0.75f, true) {
                 private static final long serialVersionUID = 1;
@@ -32,10 +32,10 @@ final class Expressions {
     private Expressions() {}
 
     /**
-     * Whether a device is what all of them choose.
+     * Returns whether the device matches all selectors.
      *
-     * @param owner whose they are, as messages name it, such as {@code class gpu}
-     * @throws Failure if one cannot be evaluated
+     * @param owner the selectors' source, for messages, such as {@code class gpu}
+     * @throws Failure if a selector cannot be evaluated
      */
     static boolean match(List<DeviceSelector> selectors, Candidate device, Value facts, String owner) {
         for (int i = 0; i < selectors.size(); i++) {

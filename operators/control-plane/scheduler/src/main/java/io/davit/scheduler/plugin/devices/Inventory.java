@@ -16,24 +16,24 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** All devices of a cluster, as drivers list them in ResourceSlices. */
+/** All devices of a cluster, as drivers publish them in ResourceSlices. */
 final class Inventory {
 
-    /** Those of one node, by its name. */
+    /** Node-local devices, by node name. */
     private final Map<String, List<Candidate>> own = new HashMap<>();
 
     private final List<Candidate> common = new ArrayList<>();
 
     private final Map<Candidate.Id, Candidate> all = new HashMap<>();
 
-    /** The nodes of pools that a driver is changing, or got wrong; an empty name stands for any. */
+    /** The nodes whose pools are being updated or are invalid; an empty name stands for all nodes. */
     private final Set<String> changing = new HashSet<>();
 
     private final Counters counters = new Counters();
 
     private record PoolName(String driver, String pool) {}
 
-    /** The slices of the newest generation. */
+    /** A pool with the slices of its newest generation. */
     private record Pool(PoolName name, List<ResourceSliceSpec> slices) {
 
         boolean isComplete() {
@@ -85,7 +85,7 @@ final class Inventory {
         }
     }
 
-    /** What a node can use: its own devices, then those that several share. */
+    /** Returns the devices that a node can access: local devices first, then shared ones. */
     List<Candidate> of(NodeState node) {
         List<Candidate> found = new ArrayList<>(own.getOrDefault(node.name(), List.of()));
         for (Candidate each : common) {
@@ -101,17 +101,17 @@ final class Inventory {
                 && nodes.getNodeSelectorTerms().stream().anyMatch(term -> Nodes.matches(term, node.node()));
     }
 
-    /** Whether not all devices that the node can use are known now. */
+    /** Returns whether the node's list of devices is currently incomplete. */
     boolean isChanging(NodeState node) {
         return changing.contains(node.name()) || changing.contains("");
     }
 
-    /** What devices share, before any is given away. */
+    /** Returns the shared counters before any allocation. */
     Counters counters() {
         return counters.copy();
     }
 
-    /** A device that some claim has; null if no driver lists it any more. */
+    /** Finds an allocated device. Returns null if no driver publishes it any more. */
     @Nullable
     Candidate find(Candidate.Id id) {
         return all.get(id);

@@ -42,7 +42,7 @@ public record PodClaims(List<ResourceClaim> all, String problem) {
             }
             String name = own ? made.get().getResourceClaimName() : use.getResourceClaimName();
             if (name == null) {
-                continue; // it turned out not to be needed
+                continue; // the claim was not needed
             }
             Optional<ResourceClaim> claim = known.get(new Key(namespace, name));
             if (claim.isEmpty()) {
@@ -60,7 +60,7 @@ public record PodClaims(List<ResourceClaim> all, String problem) {
         return new PodClaims(claims, "");
     }
 
-    /** Whether the pod names the claim, or one that it may be made for. */
+    /** Returns whether the pod references the claim, or a template that it may have been created from. */
     public static boolean mayUse(Pod pod, ResourceClaim claim) {
         return pod.getSpec().getResourceClaims().stream()
                         .anyMatch(use -> claim.getMetadata().getName().equals(use.getResourceClaimName()))
@@ -81,7 +81,7 @@ public record PodClaims(List<ResourceClaim> all, String problem) {
                 .anyMatch(pod.getMetadata().getUid()::equals);
     }
 
-    /** Whether the pod may use the claim, as its status says. */
+    /** Returns whether the claim's status reserves it for the pod. */
     static boolean isReservedFor(Pod pod, ResourceClaim claim) {
         return claim.getStatus() != null
                 && claim.getStatus().getReservedFor().stream()

@@ -12,9 +12,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What drivers still have to do about a pod's devices before it may go to its node. They tell in the conditions that a device names.
+ * Evaluates device binding conditions, through which drivers report that a pod's devices are ready for it to be bound.
  *
- * @see <a href="https://github.com/kubernetes/enhancements/tree/master/keps/sig-scheduling/5007-device-attach-before-pod-scheduled">KEP-5007</a>
+ * @see <a
+ *     href="https://github.com/kubernetes/enhancements/tree/master/keps/sig-scheduling/5007-device-attach-before-pod-scheduled">KEP-5007</a>
  */
 public final class Preparation {
 
@@ -23,10 +24,10 @@ public final class Preparation {
     private Preparation() {}
 
     /**
-     * How long to wait for the drivers.
+     * Returns the remaining time to wait for the drivers.
      *
-     * @return empty when all is done
-     * @throws Failure when a driver says that it failed, or all took too long
+     * @return empty if all conditions are met
+     * @throws Failure if a driver reports a failure, or on timeout
      */
     public static Optional<Duration> left(Collection<ResourceClaim> claims, Instant now) {
         Optional<Duration> least = Optional.empty();
@@ -42,7 +43,7 @@ public final class Preparation {
         return least;
     }
 
-    /** Whether the claim's devices are prepared for a single pod. */
+    /** Returns whether the claim's devices are prepared for a single pod. */
     static boolean isForOnePod(ResourceClaim claim) {
         return results(claim).stream()
                         .anyMatch(result -> !result.getBindingConditions().isEmpty())

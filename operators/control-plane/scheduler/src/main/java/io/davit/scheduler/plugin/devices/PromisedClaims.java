@@ -8,7 +8,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** ResourceClaims as they will be when all that was decided is written: no device is given away twice. */
+/**
+ * An assume cache: overlays ResourceClaims with allocations that are not written yet, so that no device is allocated
+ * twice.
+ */
 public final class PromisedClaims implements Lookup<ResourceClaim> {
 
     private final Lookup<ResourceClaim> written;
@@ -43,12 +46,12 @@ public final class PromisedClaims implements Lookup<ResourceClaim> {
                 : promise.claim();
     }
 
-    /** Promises claims to a pod, in the state that they will have. */
+    /** Assumes the updated claims for a pod. */
     public void promise(String pod, List<ResourceClaim> claims) {
         claims.forEach(claim -> promises.put(Key.of(claim), new Promise(pod, claim)));
     }
 
-    /** What was promised to the pod. */
+    /** Returns the claims assumed for the pod. */
     public List<ResourceClaim> of(String pod) {
         return promises.isEmpty()
                 ? List.of()
@@ -58,7 +61,7 @@ public final class PromisedClaims implements Lookup<ResourceClaim> {
                         .toList();
     }
 
-    /** The pod's promises are kept, or broken. */
+    /** Forgets the pod's assumed claims, whether they were written or not. */
     public void forget(String pod) {
         promises.values().removeIf(each -> each.pod().equals(pod));
     }

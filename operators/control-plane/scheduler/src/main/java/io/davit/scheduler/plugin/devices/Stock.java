@@ -11,9 +11,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Which devices there are, and which are given away.
+ * The cluster's devices and their allocation state.
  *
- * @param counters what is left beside what was given away
+ * @param counters the shared counters that remain after the allocations
  */
 record Stock(Inventory inventory, Set<Candidate.Id> taken, Counters counters, Lookup<DeviceClass> classes) {
 

@@ -13,12 +13,12 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One way to fulfil a request of a claim.
+ * One alternative for satisfying a device request of a claim.
  *
  * @param request the request's name
- * @param name the same, or {@code request/alternative}
- * @param count how many devices; without a meaning if it is to be all
- * @param admin whether it only looks on: then others may have the device, too
+ * @param name the request's name, or {@code request/subrequest}
+ * @param count the number of devices; ignored if all are requested
+ * @param admin whether it requests admin access, which leaves the device available to others
  */
 record Wish(
         String request,
@@ -31,7 +31,7 @@ record Wish(
         List<DeviceToleration> tolerations,
         Map<String, Quantity> capacity) {
 
-    /** The alternatives, from the one that is liked best. */
+    /** Returns the request's alternatives, in order of preference. */
     static List<Wish> of(DeviceRequest request) {
         ExactDeviceRequest exactly = request.getExactly();
         return exactly != null
@@ -79,7 +79,7 @@ record Wish(
         return needed == null || needed.getRequests() == null ? Map.of() : needed.getRequests();
     }
 
-    /** Whether requests that something is about include this one; none means all. */
+    /** Returns whether the list of request names includes this one. An empty list includes all. */
     boolean isAmong(List<String> requests) {
         return requests.isEmpty() || requests.contains(request) || requests.contains(name);
     }

@@ -1,4 +1,4 @@
-/** Gives pods the devices that their ResourceClaims ask for. */
+/** Dynamic resource allocation: allocates devices to the ResourceClaims of pods. */
 @NullMarked
 package io.davit.scheduler.plugin.devices;
 

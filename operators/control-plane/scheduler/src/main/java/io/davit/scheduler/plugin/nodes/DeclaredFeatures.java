@@ -11,9 +11,10 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Keeps pods that need a new feature away from nodes that do not declare it.
+ * Filters out nodes that do not declare a feature that the pod needs.
  *
- * @see <a href="https://kubernetes.io/docs/concepts/scheduling-eviction/node-declared-features/">Node declared features</a>
+ * @see <a href="https://kubernetes.io/docs/concepts/scheduling-eviction/node-declared-features/">Node declared
+ *     features</a>
  */
 public final class DeclaredFeatures {
 

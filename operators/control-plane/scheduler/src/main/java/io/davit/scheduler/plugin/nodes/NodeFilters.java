@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Filters that look at nothing but the pod and the node. */
+/** Filters that depend only on the pod and the node. */
 public final class NodeFilters {
 
     private static final List<String> HARD = List.of(Taints.NO_SCHEDULE, Taints.NO_EXECUTE);
@@ -51,13 +51,13 @@ public final class NodeFilters {
                         .orElse(List.of());
     }
 
-    /** Whether a pod selects no nodes. */
+    /** Returns whether the pod places no restriction on nodes. */
     public static boolean isAnywhere(PodSpec spec) {
         return (spec.getNodeSelector() == null || spec.getNodeSelector().isEmpty())
                 && (spec.getAffinity() == null || spec.getAffinity().getNodeAffinity() == null);
     }
 
-    /** Where the affinity names nodes, the others are counted apart. */
+    /** Checks the node selector and affinity. If the affinity lists node names, other nodes get a separate reason. */
     public static Check selected(PodDemand pod) {
         PodSpec spec = pod.pod().getSpec();
         if (isAnywhere(spec)) {

@@ -19,19 +19,19 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Scores that look at single nodes. */
+/** Score plugins that evaluate each node on its own. */
 public final class NodeScores {
 
     private static final List<String> COMPARED = List.of(Requests.CPU, Requests.MEMORY);
 
-    /** Images below this size are pulled quickly; above the other one they all count alike. */
+    /** The range of image sizes that affects the score; sizes outside it are clamped. */
     private static final long SMALLEST = 23L << 20;
 
     private static final long LARGEST = 1000L << 20;
 
     private NodeScores() {}
 
-    /** Fewer taints that would rather keep the pod away are better. */
+    /** Prefers nodes with fewer untolerated {@code PreferNoSchedule} taints. */
     public static long[] taints(PodDemand pod, List<NodeState> nodes, ClusterState cluster) {
         long[] counts = Score.each(
                 nodes,
@@ -50,7 +50,7 @@ public final class NodeScores {
                 .toArray();
     }
 
-    /** The weights of preferred terms that match. */
+    /** Scores nodes by the weights of the matching preferred node affinity terms. */
     public static long[] affinity(PodDemand pod, List<NodeState> nodes, ClusterState cluster) {
         List<PreferredSchedulingTerm> terms = Optional.ofNullable(
                         pod.pod().getSpec().getAffinity())
@@ -72,7 +72,7 @@ public final class NodeScores {
                 .toArray();
     }
 
-    /** What is left of the node, in percent, or what is used of it. */
+    /** Scores nodes by their free or their requested percentage, depending on the strategy. */
     public static long[] packed(PodDemand pod, List<NodeState> nodes, Packing packing) {
         long[] sums = new long[nodes.size()];
         int[] weights = new int[nodes.size()];
@@ -93,7 +93,7 @@ public final class NodeScores {
         return sums;
     }
 
-    /** Nodes that have the images already are better, unless these are small, or few nodes have them. */
+    /** Prefers nodes that already have the pod's images, weighted by image size and by how many nodes have them. */
     public static long[] images(PodDemand pod, List<NodeState> nodes, ClusterState cluster) {
         if (nodes.stream().allMatch(node -> node.images().isEmpty())) {
             return new long[nodes.size()];
@@ -119,12 +119,12 @@ public final class NodeScores {
         });
     }
 
-    /** As nodes name an image, with a tag. */
+    /** Adds the default tag, so that the name matches those that nodes report. */
     private static String tagged(String image) {
         return image.lastIndexOf(':') > image.lastIndexOf('/') ? image : image + ":latest";
     }
 
-    /** Whether the pod brings the use of cpu and memory closer together. */
+    /** Prefers nodes where the pod improves the balance between CPU and memory requests. */
     public static long[] balanced(PodDemand pod, List<NodeState> nodes, ClusterState cluster) {
         boolean asks = COMPARED.stream().anyMatch(resource -> pod.requests().getOrDefault(resource, 0L) > 0);
         if (!asks) {

@@ -1,4 +1,4 @@
-/** Compares a pod with a single node. */
+/** Filter and score plugins that compare a pod with a single node. */
 @NullMarked
 package io.davit.scheduler.plugin.nodes;
 

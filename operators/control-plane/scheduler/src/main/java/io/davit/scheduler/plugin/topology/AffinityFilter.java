@@ -9,9 +9,11 @@ import io.fabric8.kubernetes.api.model.PodAffinityTerm;
 import java.util.List;
 
 /**
- * Puts pods near others, or apart from them, as they require.
+ * Enforces required inter-pod affinity and anti-affinity.
  *
- * @see <a href="https://kubernetes.io/docs/concepts/scheduling-eviction/assign-pod-node/#inter-pod-affinity-and-anti-affinity">Inter-pod affinity</a>
+ * @see <a
+ *     href="https://kubernetes.io/docs/concepts/scheduling-eviction/assign-pod-node/#inter-pod-affinity-and-anti-affinity">Inter-pod
+ *     affinity</a>
  */
 public final class AffinityFilter {
 
@@ -31,7 +33,7 @@ public final class AffinityFilter {
                 other -> meaning(apart, pod, other, cluster));
         DomainCounts shunning = new DomainCounts(
                 cluster.pods().choosyAbout(pod), other -> meaning(other.terms().apart(), other, pod, cluster));
-        // The first of a group that wants to be together may begin anywhere.
+        // The first pod of a group with affinity to itself may be scheduled anywhere.
         boolean first = wanted.isEmpty() && meanAll(near, pod, pod, cluster);
         return node -> {
             for (String key : wantedKeys) {
@@ -56,7 +58,7 @@ public final class AffinityFilter {
         return terms.stream().allMatch(term -> PodTerms.mean(term, pod, other, cluster));
     }
 
-    /** The topology keys of those terms of a pod that mean the other. */
+    /** Returns the topology keys of the pod's terms that match the other pod. */
     private static List<String> meaning(
             List<PodAffinityTerm> terms, PodDemand pod, PodDemand other, ClusterState cluster) {
         return terms.isEmpty()

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/** How many pods there are in each domain of the topology, such as one zone, that something is about. */
+/** Counts the matching pods in each topology domain, such as a zone. */
 final class DomainCounts {
 
     private final Function<PodDemand, List<String>> keys;
@@ -18,8 +18,8 @@ final class DomainCounts {
     private record Domain(String key, String value) {}
 
     /**
-     * @param pods all that may count
-     * @param keys the labels of nodes by which a pod counts, one for each time that it does
+     * @param pods the candidate pods
+     * @param keys returns the topology keys under which a pod is counted, once per occurrence
      */
     DomainCounts(Collection<Located> pods, Function<PodDemand, List<String>> keys) {
         this.keys = keys;
@@ -37,7 +37,7 @@ final class DomainCounts {
         return counts.isEmpty();
     }
 
-    /** Whether there are any in a domain of the node, which may be a copy with other pods. */
+    /** Returns whether any domain of the node has a matching pod. The node may be a copy with different pods. */
     boolean isAnyNear(NodeState node) {
         if (counts.isEmpty() && node == node.origin()) {
             return false;
@@ -50,7 +50,7 @@ final class DomainCounts {
         return false;
     }
 
-    /** How many there are in the node's domain of this label. */
+    /** Returns the count in the node's domain for this topology key. */
     int at(NodeState node, String key) {
         String value = node.label(key);
         if (value == null) {

@@ -19,13 +19,15 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Over which domains a constraint spreads pods, and how many of them are in each.
+ * The domains of a topology spread constraint, and the number of matching pods in each.
  *
- * @param pods has only domains with pods
+ * @param pods omits domains without pods
  */
 record DomainPods(Set<String> domains, Map<String, Integer> pods) {
 
-    /** @param all constraints of the pod: a node counts if it has the labels of all */
+    /**
+     * @param all all constraints of the pod; a node counts only if it has all their topology keys
+     */
     static DomainPods of(
             PodDemand pod,
             TopologySpreadConstraint constraint,
@@ -69,14 +71,14 @@ record DomainPods(Set<String> domains, Map<String, Integer> pods) {
         return pods.getOrDefault(domain, 0);
     }
 
-    /** The smallest number in any domain. */
+    /** Returns the smallest pod count of any domain. */
     int fewest() {
         return pods.size() < domains.size()
                 ? 0
                 : pods.values().stream().mapToInt(Integer::intValue).min().orElse(0);
     }
 
-    /** The same if one domain had more pods, or fewer. */
+    /** Returns a copy with one domain's count adjusted. */
     DomainPods with(String domain, int difference) {
         Map<String, Integer> changed = new HashMap<>(pods);
         int now = in(domain) + difference;
@@ -88,7 +90,7 @@ record DomainPods(Set<String> domains, Map<String, Integer> pods) {
         return new DomainPods(domains, changed);
     }
 
-    /** Whether pods on the node count, apart from what labels it has. */
+    /** Returns whether the constraint's node inclusion policies admit every node that has the topology keys. */
     private static boolean isAnyNode(PodDemand pod, TopologySpreadConstraint constraint) {
         return !"Honor".equals(constraint.getNodeTaintsPolicy())
                 && ("Ignore".equals(constraint.getNodeAffinityPolicy())

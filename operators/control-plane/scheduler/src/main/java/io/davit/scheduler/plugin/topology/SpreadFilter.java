@@ -11,9 +11,10 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Keeps the pods of a kind from piling up in one zone or on one node.
+ * Enforces topology spread constraints with {@code DoNotSchedule}.
  *
- * @see <a href="https://kubernetes.io/docs/concepts/scheduling-eviction/topology-spread-constraints/">Pod topology spread constraints</a>
+ * @see <a href="https://kubernetes.io/docs/concepts/scheduling-eviction/topology-spread-constraints/">Pod topology
+ *     spread constraints</a>
  */
 public final class SpreadFilter {
 
@@ -21,7 +22,9 @@ public final class SpreadFilter {
 
     private SpreadFilter() {}
 
-    /** @param own whether the pod itself is one of those that are spread */
+    /**
+     * @param own whether the constraint's selector matches the pod itself
+     */
     private record Spread(
             PodDemand pod,
             TopologySpreadConstraint constraint,

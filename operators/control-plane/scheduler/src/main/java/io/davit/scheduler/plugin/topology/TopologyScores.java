@@ -16,19 +16,21 @@ import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
 
-/** Scores that look at where other pods are. */
+/** Score plugins that depend on the placement of other pods. */
 public final class TopologyScores {
 
-    /** For pods that say nothing of it themselves: those of one controller are kept apart. */
+    /** The default constraints for pods without their own, which spread the pods of one controller. */
     static final List<TopologySpreadConstraint> USUAL =
             List.of(usual("kubernetes.io/hostname", 3), usual("topology.kubernetes.io/zone", 5));
 
-    /** The sum of a node that lacks a label. */
+    /** The raw score of a node that lacks a topology key. */
     private static final long UNKNOWN = -1;
 
     private TopologyScores() {}
 
-    /** Whether it is one of those, and not just like one: it is asked for each pod that is anywhere. */
+    /**
+     * Returns whether this is a default constraint. Compares by identity, because it is called for every scheduled pod.
+     */
     @SuppressWarnings("ReferenceEquality")
     static boolean isUsual(TopologySpreadConstraint constraint) {
         return constraint == USUAL.getFirst() || constraint == USUAL.getLast();
@@ -53,7 +55,7 @@ public final class TopologyScores {
                         .toList();
     }
 
-    /** Fewer matching pods in the node's domains are better. */
+    /** Prefers nodes whose domains have fewer matching pods. */
     public static long[] spread(PodDemand pod, List<NodeState> nodes, ClusterState cluster) {
         List<TopologySpreadConstraint> constraints = constraints(pod, nodes);
         if (constraints.isEmpty()) {
@@ -88,7 +90,7 @@ public final class TopologyScores {
                 .toArray();
     }
 
-    /** What this pod and those that are there already prefer. */
+    /** Scores nodes by the preferred inter-pod affinity of this pod and of existing pods. */
     public static long[] nearness(PodDemand pod, List<NodeState> nodes, ClusterState cluster) {
         Wishes wishes = new Wishes(cluster);
         if (pod.terms().prefer()) {
@@ -114,7 +116,7 @@ public final class TopologyScores {
                 .toArray();
     }
 
-    /** How much pods want to be in the domains of each topology key. */
+    /** Accumulates affinity weights by topology key and domain. */
     private static final class Wishes {
 
         private final ClusterState cluster;

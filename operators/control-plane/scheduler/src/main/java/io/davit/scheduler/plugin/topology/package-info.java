@@ -1,4 +1,4 @@
-/** Keeps pods near each other or apart, and spreads them over zones and nodes. */
+/** Inter-pod affinity, anti-affinity and topology spread constraints. */
 @NullMarked
 package io.davit.scheduler.plugin.topology;
 

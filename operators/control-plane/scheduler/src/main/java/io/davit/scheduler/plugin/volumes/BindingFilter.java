@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps pods on nodes that can reach their volumes, and where volumes can be had for claims that have none yet. */
+/**
+ * The {@code VolumeBinding} filter: accepts nodes that can access the pod's bound volumes and where its unbound PVCs
+ * can be bound or provisioned.
+ */
 public final class BindingFilter {
 
     private BindingFilter() {}
@@ -62,7 +65,7 @@ public final class BindingFilter {
         };
     }
 
-    /** The pod's claims that get a volume only when it is known where the pod goes. */
+    /** Returns the pod's unbound PVCs with {@code WaitForFirstConsumer}. */
     public static List<PersistentVolumeClaim> delayed(PodDemand pod, ClusterState cluster) {
         return pod.claims().stream()
                 .flatMap(use -> cluster.claim(pod, use.name()).stream())
@@ -77,7 +80,7 @@ public final class BindingFilter {
                         .isPresent();
     }
 
-    /** Why no node will do before something happens to the claim. */
+    /** Returns why the PVC currently makes the pod unschedulable on any node. */
     private static String problem(ClaimUse use, @Nullable PersistentVolumeClaim claim) {
         if (claim == null) {
             return use.ephemeral()

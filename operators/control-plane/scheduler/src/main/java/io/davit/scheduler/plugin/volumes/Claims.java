@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** What claims ask of volumes. */
+/** Matches PVCs with PersistentVolumes. */
 final class Claims {
 
     static final String SELECTED_NODE = "volume.kubernetes.io/selected-node";
@@ -28,7 +28,7 @@ final class Claims {
         return annotations == null ? null : annotations.get(name);
     }
 
-    /** Whether the volume is kept for this claim. */
+    /** Returns whether the volume is reserved for this PVC. */
     static boolean isFor(PersistentVolume volume, PersistentVolumeClaim claim) {
         ObjectReference reference = volume.getSpec().getClaimRef();
         return reference != null
@@ -36,7 +36,7 @@ final class Claims {
                 && claim.getMetadata().getNamespace().equals(reference.getNamespace());
     }
 
-    /** Whether the volume is nobody's, and has what the claim asks for. */
+    /** Returns whether the volume is unclaimed and satisfies the PVC. */
     static boolean suits(PersistentVolume volume, PersistentVolumeClaim claim) {
         return volume.getSpec().getClaimRef() == null
                 && volume.getMetadata().getDeletionTimestamp() == null

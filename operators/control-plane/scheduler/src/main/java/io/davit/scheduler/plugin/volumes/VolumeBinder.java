@@ -8,7 +8,10 @@ import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 
-/** Asks for the volumes that waited for a node to be chosen. Others bind and make them. */
+/**
+ * Triggers the binding or provisioning of {@code WaitForFirstConsumer} PVCs once a node is selected. Other controllers
+ * complete it.
+ */
 public final class VolumeBinder {
 
     private static final String MANAGER = "kube-scheduler";
@@ -28,7 +31,7 @@ public final class VolumeBinder {
 
     private void reserve(PersistentVolumeClaim claim, PersistentVolume volume) {
         if (volume.getSpec().getClaimRef() != null) {
-            return; // it is this claim's already
+            return; // already reserved for this PVC
         }
         ObjectMeta meta = claim.getMetadata();
         ObjectNode patch = patch(volume.getMetadata());
@@ -48,7 +51,7 @@ public final class VolumeBinder {
         cluster.api().merge(Kind.of(PersistentVolumeClaim.class), claim.getMetadata(), patch, MANAGER);
     }
 
-    /** Refused if the object has changed since the decision. */
+    /** Returns a patch that fails if the object has changed since the decision. */
     private static ObjectNode patch(ObjectMeta of) {
         ObjectNode patch = JsonNodeFactory.instance.objectNode();
         patch.putObject("metadata").put("resourceVersion", of.getResourceVersion());

@@ -30,14 +30,14 @@ public final class VolumeFilters {
 
     private static final String EXCLUSIVE = "ReadWriteOncePod";
 
-    /** Labels of volumes that a node must have, too, and how they were called before. */
+    /** The topology labels that a node must share with a volume, mapped to their deprecated names. */
     private static final Map<String, String> PLACES = Map.of(
             "topology.kubernetes.io/zone", "failure-domain.beta.kubernetes.io/zone",
             "topology.kubernetes.io/region", "failure-domain.beta.kubernetes.io/region");
 
     private VolumeFilters() {}
 
-    /** Some disks can be on one node only once, and some claims in one pod. */
+    /** Checks for disks that a node can mount only once, and for {@code ReadWriteOncePod} PVCs. */
     public static Check restrictions(PodDemand pod, ClusterState cluster) {
         List<Volume> disks = disks(pod);
         Set<String> exclusive = pod.claims().stream()
@@ -86,7 +86,7 @@ public final class VolumeFilters {
                 .toList();
     }
 
-    /** Whether both are the same disk, and it is not only read. */
+    /** Returns whether both volumes use the same disk and are not both read-only. */
     private static boolean collide(Volume one, Volume other) {
         if (one.getGcePersistentDisk() != null && other.getGcePersistentDisk() != null) {
             return one.getGcePersistentDisk()
@@ -117,10 +117,10 @@ public final class VolumeFilters {
         return !Arrays.stream(readOnly).allMatch(Boolean.TRUE::equals);
     }
 
-    /** A volume as a driver knows it. */
+    /** A volume, identified by its CSI driver and handle. */
     private record Attached(String driver, String handle) {}
 
-    /** Drivers attach only so many volumes to a node. */
+    /** Checks the CSI drivers' limits on attached volumes per node. */
     public static Check limits(PodDemand pod, ClusterState cluster) {
         Set<Attached> wanted = attached(pod, cluster).collect(toSet());
         if (wanted.isEmpty()) {
@@ -173,7 +173,7 @@ public final class VolumeFilters {
                         new Attached(storage.getProvisioner(), Key.of(claim).toString()));
     }
 
-    /** Volumes of one zone or region cannot be used in another. */
+    /** Checks that the node is in the zone and region of the pod's volumes. */
     public static Check zones(PodDemand pod, ClusterState cluster) {
         List<PersistentVolume> volumes = pod.claims().stream()
                 .flatMap(use -> cluster.claim(pod, use.name()).stream())
@@ -206,7 +206,7 @@ public final class VolumeFilters {
         return value != null ? value : labels.get(place.getValue());
     }
 
-    /** A cluster whose nodes are in no zone has no such trouble. */
+    /** Returns whether the node has zone or region labels. Nodes without them pass the check. */
     private static boolean hasPlace(NodeState node) {
         return PLACES.entrySet().stream().anyMatch(place -> place(node.labels(), place) != null);
     }

@@ -17,12 +17,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What would become of claims that wait for their first consumer if it came to a node.
+ * How a pod's {@code WaitForFirstConsumer} PVCs would be bound on a node.
  *
- * @param matches what claims would get of the volumes that are there
- * @param provisioned claims that a volume would be made for
- * @param problems why it cannot come; empty if it can
- * @see <a href="https://kubernetes.io/docs/concepts/storage/storage-classes/#volume-binding-mode">Volume binding mode</a>
+ * @param matches the PVCs that existing volumes would satisfy
+ * @param provisioned the PVCs that need dynamic provisioning
+ * @param problems why the node is not feasible; empty if it is
+ * @see <a href="https://kubernetes.io/docs/concepts/storage/storage-classes/#volume-binding-mode">Volume binding
+ *     mode</a>
  */
 public record VolumePlan(List<Match> matches, List<PersistentVolumeClaim> provisioned, List<Reason> problems) {
 
@@ -31,17 +32,17 @@ public record VolumePlan(List<Match> matches, List<PersistentVolumeClaim> provis
     private static final String MISSING = "node(s) didn't find available persistent volumes to bind";
     private static final String FULL = "node(s) did not have enough free storage";
 
-    /** Provisions nothing: its volumes are made by hand. */
+    /** The provisioner name of a class with statically provisioned volumes. */
     private static final String BY_HAND = "kubernetes.io/no-provisioner";
 
-    /** Whether all volumes are there, and bound. */
+    /** Returns whether all PVCs are bound. */
     public boolean isDone() {
         return matches.isEmpty() && provisioned.isEmpty();
     }
 
     record Match(PersistentVolumeClaim claim, PersistentVolume volume) {}
 
-    /** Those volumes that one of the claims could have, wherever they are; small ones first. */
+    /** Returns the volumes that could satisfy any of the PVCs on any node, smallest first. */
     public static List<PersistentVolume> candidates(List<PersistentVolumeClaim> claims, ClusterState cluster) {
         return claims.isEmpty()
                 ? List.of()
@@ -84,7 +85,7 @@ public record VolumePlan(List<Match> matches, List<PersistentVolumeClaim> provis
         return new VolumePlan(matches, provisioned, List.of());
     }
 
-    /** One that is kept for the claim, else the first that will do. */
+    /** Returns the volume reserved for the PVC, or otherwise the first suitable one. */
     private static Optional<PersistentVolume> free(PersistentVolumeClaim claim, List<PersistentVolume> volumes) {
         return volumes.stream()
                 .filter(volume -> Claims.isFor(volume, claim))
@@ -94,7 +95,7 @@ public record VolumePlan(List<Match> matches, List<PersistentVolumeClaim> provis
                         .findFirst());
     }
 
-    /** Whether the volume can be used on the node. */
+    /** Returns whether the node can access the volume. */
     static boolean isReachable(PersistentVolume volume, NodeState node) {
         return volume.getSpec().getNodeAffinity() == null
                 || volume.getSpec().getNodeAffinity().getRequired() == null
@@ -102,7 +103,7 @@ public record VolumePlan(List<Match> matches, List<PersistentVolumeClaim> provis
                         .anyMatch(term -> Nodes.matches(term, node.node()));
     }
 
-    /** Why no volume can be made for the claim; empty if one can. */
+    /** Returns why no volume can be provisioned for the PVC, or an empty string if one can. */
     private static String problem(PersistentVolumeClaim claim, NodeState node, ClusterState cluster) {
         StorageClass storage = cluster.storageClass(claim).orElse(null);
         if (storage == null

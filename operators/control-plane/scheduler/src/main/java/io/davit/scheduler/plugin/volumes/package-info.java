@@ -1,4 +1,4 @@
-/** Finds nodes where a pod's volumes can be had. */
+/** Volume-aware scheduling: finds the nodes on which a pod's volumes are available. */
 @NullMarked
 package io.davit.scheduler.plugin.volumes;
 

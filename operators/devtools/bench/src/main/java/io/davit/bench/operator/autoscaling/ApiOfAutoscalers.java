@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * As much of an API server as autoscalers need, with answers that are ready beforehand: what is measured is the operator. Each autoscaler has a
+ * A stub API server with precomputed responses, so that only the HPA operator is measured. Each autoscaler has a
  * Deployment of three pods, in one of a hundred namespaces.
  */
 final class ApiOfAutoscalers implements AutoCloseable {
@@ -47,7 +47,7 @@ final class ApiOfAutoscalers implements AutoCloseable {
         return "http://127.0.0.1:" + server.getAddress().getPort();
     }
 
-    /** How often something was asked for: {@code list pods}, {@code get scale}, {@code put status}. */
+    /** Returns the number of requests of a type: {@code list pods}, {@code get scale} or {@code put status}. */
     long requests(String what) {
         return requests.getOrDefault(what, new AtomicLong()).get();
     }
@@ -83,7 +83,7 @@ final class ApiOfAutoscalers implements AutoCloseable {
                 "conditions":[{"type":"Ready","status":"True","lastTransitionTime":"2026-01-01T00:00:10Z"}]}}""".formatted(metadata("web-%d-%d".formatted(number / PODS, number % PODS), number / PODS, number));
     }
 
-    /** The load changes from list to list, so that every status is written anew. */
+    /** Returns pod metrics that differ on each call, so that every status is rewritten. */
     private byte[] metrics() {
         long load = 60 + 5 * (requests("list metrics") % 5);
         Instant now = Instant.now();
@@ -109,7 +109,7 @@ final class ApiOfAutoscalers implements AutoCloseable {
         byte[] body = exchange.getRequestBody().readAllBytes();
         if (query.contains("watch=true")) {
             count("watch " + last);
-            exchange.sendResponseHeaders(200, 0); // it stays open, and nothing happens
+            exchange.sendResponseHeaders(200, 0); // the watch stays open without events
             exchange.getResponseBody().flush();
             return;
         }

@@ -13,7 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 
-/** Has one operator decide for many autoscalers, whose loads change all the time. */
+/** Benchmarks one HPA operator with many autoscalers under constantly changing load. */
 public final class AutoscalingBench {
 
     private static final Duration PERIOD = Duration.ofSeconds(15);
@@ -23,10 +23,10 @@ public final class AutoscalingBench {
     private AutoscalingBench() {}
 
     /**
-     * Measures in this JVM.
+     * Runs the benchmark in this JVM.
      *
-     * @param progress gets a line for each period
-     * @return a table
+     * @param progress receives a line for each sync period
+     * @return the results as a table
      */
     public static String run(int autoscalers, PrintStream progress) throws IOException, InterruptedException {
         OperatorClock clock = new OperatorClock(Clock.systemUTC());

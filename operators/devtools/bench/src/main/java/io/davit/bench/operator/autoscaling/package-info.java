@@ -1,4 +1,4 @@
-/** How many autoscalers one operator decides for. */
+/** Benchmarks how many autoscalers one operator can handle. */
 @NullMarked
 package io.davit.bench.operator.autoscaling;
 

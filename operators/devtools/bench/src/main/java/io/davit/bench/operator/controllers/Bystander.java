@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/** A client that goes on reading and changing an object of its own, and takes the time of each request. */
+/** A client that continuously reads and updates its own object, and records each request's latency. */
 final class Bystander implements AutoCloseable {
 
     private static final long PAUSE = 2;
@@ -53,7 +53,7 @@ final class Bystander implements AutoCloseable {
         millis.add((System.nanoTime() - began) / 1e6);
     }
 
-    /** The times since the last call. */
+    /** Returns the latency since the last call. */
     Latency latency() {
         synchronized (millis) {
             Latency latency = Latency.of(millis);

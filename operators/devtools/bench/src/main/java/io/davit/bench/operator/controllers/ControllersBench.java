@@ -7,7 +7,7 @@ import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.Locale;
 
-/** Has the controllers of a running server delete much at once, and watches what another client notices of it. */
+/** Benchmarks mass deletion by a running server's controllers, and its effect on another client's latency. */
 public final class ControllersBench {
 
     private static final int WARM_UP = 300;
@@ -16,13 +16,13 @@ public final class ControllersBench {
     private ControllersBench() {}
 
     /**
-     * Measures the controllers that act on an API server.
+     * Runs the benchmark against an API server.
      *
-     * @param kubeconfig of an administrator
-     * @param dependents objects that go with one owner
-     * @param objects in a namespace that is deleted
-     * @param progress gets a line for each step
-     * @return a table
+     * @param kubeconfig an administrator's kubeconfig
+     * @param dependents the number of objects garbage collected with one owner
+     * @param objects the number of objects in the deleted namespace
+     * @param progress receives a line for each step
+     * @return the results as a table
      */
     public static String run(Path kubeconfig, int dependents, int objects, PrintStream progress) throws Exception {
         Config config = Config.fromKubeconfig(kubeconfig.toFile());
@@ -34,7 +34,7 @@ public final class ControllersBench {
             try (Bystander bystander = new Bystander(client)) {
                 Dependents owned = new Dependents(client, "dependents", dependents);
                 Crowd crowd = new Crowd(client, "crowd", objects);
-                Thread.sleep(ALONE / 2); // it compiles, too
+                Thread.sleep(ALONE / 2); // discards the JIT warm-up
                 bystander.latency();
                 Thread.sleep(ALONE);
                 Latency alone = bystander.latency();

@@ -50,7 +50,7 @@ final class Crowd {
                 .join();
     }
 
-    /** @return the seconds until the namespace is gone */
+    /** Deletes the namespace and returns the seconds until it is gone. */
     double deleteNamespace() {
         String name = namespace.getMetadata().getName();
         try (ExecutorService releasing = Executors.newFixedThreadPool(2);
@@ -75,7 +75,7 @@ final class Crowd {
 
         @Override
         public void onClose(WatcherException problem) {
-            // The namespace then stays, and the wait for its end says so.
+            // The namespace then remains, and the wait for its deletion fails.
         }
     }
 }

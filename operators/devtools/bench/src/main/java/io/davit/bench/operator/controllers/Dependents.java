@@ -32,7 +32,7 @@ final class Dependents {
         });
     }
 
-    /** @return the seconds until the last dependent is gone */
+    /** Deletes the owner and returns the seconds until the last dependent is gone. */
     double deleteOwner() throws InterruptedException {
         CountDownLatch gone = new CountDownLatch(count + 1);
         try (var _ = client.configMaps().inNamespace(namespace).watch(new Counter(gone))) {
@@ -68,7 +68,7 @@ final class Dependents {
 
         @Override
         public void onClose(WatcherException problem) {
-            // The latch then runs out of time, and says so.
+            // The latch then times out and reports the failure.
         }
     }
 }

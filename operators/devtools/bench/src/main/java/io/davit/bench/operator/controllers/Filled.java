@@ -7,7 +7,7 @@ import java.util.function.IntFunction;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 
-/** Makes namespaces with many objects. */
+/** Creates namespaces with many objects. */
 final class Filled {
 
     private static final int AT_ONCE = 16;

@@ -2,7 +2,7 @@ package io.davit.bench.operator.controllers;
 
 import java.util.Collection;
 
-/** Milliseconds that half of the requests took at most, and 99 of 100. */
+/** The median and 99th percentile request latency, in milliseconds. */
 record Latency(double median, double most) {
 
     static Latency of(Collection<Double> millis) {

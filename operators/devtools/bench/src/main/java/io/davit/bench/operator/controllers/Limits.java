@@ -1,12 +1,13 @@
 package io.davit.bench.operator.controllers;
 
 /**
- * How long kube-controller-manager 1.36 takes at least for the same, by its defaults alone: as if its requests took no time.
+ * Computes a lower bound on the time that kube-controller-manager 1.36 needs for the same work, from its default
+ * settings alone, assuming that requests take no time.
  *
- * <p>{@code --kube-api-qps} is 20 and {@code --kube-api-burst} 30. The garbage collector gets twice that rate, as each object takes it two
- * requests. The namespace controller gets twenty times the rate, so that only its pauses count: 5 s before it begins, half of the grace period and
- * a second after it has deleted running pods, and 8 s again and again while objects with finalizers are left.
- * Meanwhile another controller removes the finalizer of each PersistentVolumeClaim, at the plain rate.
+ * <p>{@code --kube-api-qps} is 20 and {@code --kube-api-burst} 30. The garbage collector gets twice that rate, because
+ * it sends two requests per object. The namespace controller gets twenty times the rate, so only its delays matter: 5 s
+ * before it starts, half the grace period plus a second after it deletes running pods, and 8 s repeatedly while objects
+ * with finalizers remain. Meanwhile another controller removes each PersistentVolumeClaim's finalizer at the base rate.
  */
 final class Limits {
 

@@ -1,4 +1,4 @@
-/** Measures the controllers of a control plane beside the limits that kube-controller-manager sets itself. */
+/** Benchmarks the control plane's controllers against kube-controller-manager's rate limits. */
 @NullMarked
 package io.davit.bench.operator.controllers;
 

@@ -6,14 +6,14 @@ import io.fabric8.kubernetes.api.model.Quantity;
 import java.util.Locale;
 import java.util.Map;
 
-/** Kinds of pods, from easy to hard to place. */
+/** The pod workloads, from easy to hard to schedule. */
 enum Pods {
     PLAIN("that ask for cpu and memory"),
     REPLICAS("of a ReplicaSet, kept apart"),
     SPREAD("spread over zones"),
     APART("that want no other of theirs on a node");
 
-    /** So many pods belong together. */
+    /** The number of pods per application. */
     private static final int TOGETHER = 50;
 
     private final String title;

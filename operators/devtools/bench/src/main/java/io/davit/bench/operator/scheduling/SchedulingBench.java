@@ -10,7 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 
-/** How many pods a second one scheduler finds a node for, on clusters that are half full. */
+/** Benchmarks scheduler throughput on half-full clusters. */
 public final class SchedulingBench {
 
     private static final List<Integer> SIZES = List.of(100, 1_000, 5_000);
@@ -19,11 +19,11 @@ public final class SchedulingBench {
     private SchedulingBench() {}
 
     /**
-     * Measures each kind of pod in clusters of each size.
+     * Measures each pod workload at each cluster size.
      *
-     * @param turn how long one measurement takes; another one before it lets the code compile
-     * @param progress gets a line for each cluster
-     * @return a table
+     * @param turn the duration of one measurement, which is preceded by a warm-up of the same length
+     * @param progress receives a line for each cluster
+     * @return the results as a table
      */
     public static String run(Duration turn, PrintStream progress) {
         List<String> header = new ArrayList<>();
@@ -56,7 +56,7 @@ public final class SchedulingBench {
         return line.append(System.lineSeparator()).toString();
     }
 
-    /** Each pod leaves again, so that the cluster stays as full as it is. */
+    /** Returns the pods scheduled per second. Each pod is removed again, so utilization stays constant. */
     private static double perSecond(Rehearsal cluster, Pods pods, Duration turn) {
         long began = System.nanoTime();
         int placed = 0;

@@ -1,4 +1,4 @@
-/** Measures how fast nodes are found for pods, without a server. */
+/** Benchmarks the scheduler without an API server. */
 @NullMarked
 package io.davit.bench.operator.scheduling;
 

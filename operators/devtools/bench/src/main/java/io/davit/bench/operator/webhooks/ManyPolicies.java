@@ -20,18 +20,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** The policies of a large installation: all ready-made ones, and many of teams, for pods or for resources of their own. */
+/** The policies of a large installation: all built-in ones, and many team policies for pods or custom resources. */
 final class ManyPolicies {
 
-    /** How many of the ready-made ones are about pods. */
+    /** The number of built-in policies that match pods. */
     static final int READY_FOR_PODS = 11;
 
     private ManyPolicies() {}
 
     /**
-     * They only warn, as some of them do about the pod that they are asked about.
+     * Returns a webhook whose policies only warn, because the benchmark's pod violates some of them.
      *
-     * @param forPods how many of them match pods
+     * @param forPods the number of policies that match pods
      */
     static PolicyWebhook webhook(int count, int forPods) {
         List<Manifest> manifests = new ArrayList<>(ReadyPolicies.chosen(

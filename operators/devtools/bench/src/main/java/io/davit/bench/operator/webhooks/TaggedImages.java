@@ -5,7 +5,7 @@ import io.davit.operator.Stalled;
 import io.davit.operator.Webhook;
 import io.fabric8.kubernetes.api.model.Pod;
 
-/** A check as people write them. */
+/** A typical validating webhook. */
 @Webhook(name = "tagged-images")
 final class TaggedImages {
 

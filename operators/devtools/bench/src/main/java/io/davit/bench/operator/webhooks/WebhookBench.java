@@ -30,7 +30,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 
-/** Asks a check, and sets of policies, about a pod, over and over. */
+/** Benchmarks a webhook and sets of policies with repeated admission reviews of one pod. */
 public final class WebhookBench {
 
     private static final String HERE = "127.0.0.1";
@@ -44,10 +44,10 @@ public final class WebhookBench {
     private WebhookBench() {}
 
     /**
-     * A table.
+     * Runs the benchmark and returns the results as a table.
      *
-     * @param turn how long each is asked before the next one is
-     * @param progress gets a line for each step
+     * @param turn the duration of each measurement
+     * @param progress receives a line for each step
      */
     public static String run(Duration turn, PrintStream progress) throws IOException {
         List<AdmissionWebhook> webhooks =
@@ -75,7 +75,7 @@ public final class WebhookBench {
         return question -> answers.apply(new Question(path, question.body()));
     }
 
-    /** One server has them all, each at the path of its number. */
+    /** Serves all handlers from one server, each at the path of its index, and measures them. */
     private static String run(
             List<String> titles, List<Function<Question, Reply>> answers, Duration turn, PrintStream progress)
             throws IOException {

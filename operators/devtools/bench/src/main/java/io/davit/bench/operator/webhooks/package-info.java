@@ -1,4 +1,4 @@
-/** How fast an operator's checks answer the API server. */
+/** Benchmarks an operator's admission webhooks. */
 @NullMarked
 package io.davit.bench.operator.webhooks;
 

@@ -29,8 +29,8 @@ import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLSocketFactory;
 
 /**
- * Many small pods, created by sixteen requests at a time. They are sent and read as text, over the JDK's blocking connections: this client shares the
- * machine with the server, and fabric8's would take a fifth of it.
+ * Creates many small pods with sixteen concurrent requests. It uses raw JSON over the JDK's blocking connections,
+ * because it shares the machine with the server and fabric8 would use a fifth of the CPU.
  */
 record Pods(String url, SSLSocketFactory tls) {
 
@@ -38,10 +38,12 @@ record Pods(String url, SSLSocketFactory tls) {
     private static final int PATIENCE = 5;
     private static final String NAME = "\"name\":\"";
 
-    /** No scheduler has this name. */
+    /** A scheduler name that no scheduler handles. */
     private static final String NOBODY = "nobody";
 
-    /** @param config with a client certificate */
+    /**
+     * @param config a configuration with a client certificate
+     */
     static Pods in(String namespace, Config config) {
         try {
             return new Pods(
@@ -62,7 +64,7 @@ record Pods(String url, SSLSocketFactory tls) {
                 .build();
     }
 
-    /** @return how many a second were created and became ready */
+    /** Creates the pods and returns how many became ready per second. */
     double ready(String name, int count) throws InterruptedException {
         try (InputStream events = open("?watch=true&labelSelector=of%3D" + name).getInputStream()) {
             FutureTask<Integer> ready = new FutureTask<>(() -> countReady(events, count));
@@ -79,7 +81,7 @@ record Pods(String url, SSLSocketFactory tls) {
         }
     }
 
-    /** The same pods, which nobody does anything about. */
+    /** Creates pods that are never scheduled, and returns how many were created per second. */
     double onlyCreated(String name, int count) throws InterruptedException {
         long began = System.nanoTime();
         create(name, count, NOBODY);
@@ -95,7 +97,10 @@ record Pods(String url, SSLSocketFactory tls) {
         return request;
     }
 
-    /** A pod's only container becomes ready in the same write as the pod. The first name in an event is the pod's. */
+    /**
+     * Counts ready pods in a watch stream. A pod's only container becomes ready in the same update as the pod, and the
+     * first name in an event is the pod's.
+     */
     private static int countReady(InputStream events, int enough) throws IOException {
         BufferedReader lines = new BufferedReader(new InputStreamReader(events, StandardCharsets.UTF_8));
         Set<String> ready = new HashSet<>();
@@ -139,7 +144,7 @@ record Pods(String url, SSLSocketFactory tls) {
             body.write(pod.getBytes(StandardCharsets.UTF_8));
         }
         try (InputStream answer = request.getInputStream()) {
-            answer.readAllBytes(); // the connection is used again only after that
+            answer.readAllBytes(); // the connection is reused only after the response is drained
         }
     }
 

@@ -3,12 +3,12 @@ package io.davit.bench.operator.workloads;
 import java.time.Duration;
 
 /**
- * How much is measured.
+ * The size of the benchmark.
  *
- * @param nodes simulated ones
- * @param pods created one by one
- * @param replicas of one large Deployment, beside these pods
- * @param idle how long the server is watched while nothing happens
+ * @param nodes the number of simulated nodes
+ * @param pods the number of individually created pods
+ * @param replicas the replicas of one large Deployment, in addition to those pods
+ * @param idle how long idle CPU usage is measured
  */
 public record Scale(int nodes, int pods, int replicas, Duration idle) {
 

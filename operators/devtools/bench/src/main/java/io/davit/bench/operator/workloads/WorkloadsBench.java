@@ -16,7 +16,7 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
-/** Has a server with controllers and simulated nodes run pods. */
+/** Benchmarks running pods on a server with controllers and simulated nodes. */
 public final class WorkloadsBench {
 
     private static final String NAMESPACE = "default";
@@ -24,10 +24,10 @@ public final class WorkloadsBench {
     private static final int WARM_UP = 200;
     private static final int TRIES = 5;
 
-    /** Code that runs once for each pod is fully compiled only after some 20,000 of them. */
+    /** Per-pod code is fully JIT-compiled only after about 20,000 pods. */
     private static final int ROUNDS = 3;
 
-    /** The heap of fewer pods is lost in that of everything else. */
+    /** With fewer pods, their heap usage is lost in the noise. */
     private static final int ENOUGH_TO_WEIGH = 5_000;
 
     private final KubernetesClient client;
@@ -42,12 +42,12 @@ public final class WorkloadsBench {
     }
 
     /**
-     * Measures one server.
+     * Runs the benchmark against one server.
      *
-     * @param kubeconfig of an administrator
-     * @param server has been started with as many nodes as the scale says
-     * @param progress gets a line for each step
-     * @return a table
+     * @param kubeconfig an administrator's kubeconfig
+     * @param server a server started with the number of nodes in {@code scale}
+     * @param progress receives a line for each step
+     * @return the results as a table
      */
     public static String run(Path kubeconfig, ServerProcess server, Scale scale, PrintStream progress)
             throws InterruptedException {
@@ -79,7 +79,7 @@ public final class WorkloadsBench {
                 "%.2f× as fast as pods one by one".formatted(scale.replicas() / many / ready));
         progress.println("  idle");
         int all = scale.pods() + scale.replicas();
-        Thread.sleep(scale.idle().dividedBy(2)); // what was begun comes to its end
+        Thread.sleep(scale.idle().dividedBy(2)); // lets pending work finish
         line("processor time while idle with %,d pods, %%".formatted(all), 100 * idle(), "");
         if (weighs()) {
             line(
@@ -129,7 +129,7 @@ public final class WorkloadsBench {
                 .toArray()[TRIES / 2];
     }
 
-    /** @return the seconds until all replicas of a new Deployment are available */
+    /** Creates a Deployment and returns the seconds until all replicas are available. */
     private double available(String name, int replicas) {
         Map<String, String> labels = Map.of("app", name);
         Deployment deployment = new DeploymentBuilder()
@@ -162,7 +162,7 @@ public final class WorkloadsBench {
         return (System.nanoTime() - began) / 1e9;
     }
 
-    /** How much of one processor the server needs though nobody asks for anything. */
+    /** Returns the fraction of one CPU core that the idle server uses. */
     private double idle() throws InterruptedException {
         Duration before = server.cpu();
         long began = System.nanoTime();

@@ -1,4 +1,4 @@
-/** Measures how fast pods come alive, from a client's request to the node's report. */
+/** Benchmarks pod startup, from the create request to the node's status update. */
 @NullMarked
 package io.davit.bench.operator.workloads;
 
