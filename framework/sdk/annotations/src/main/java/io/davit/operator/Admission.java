@@ -10,11 +10,11 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The request that wants to write an object, for a {@link Check} method that takes it beside the object. Such a method is called when the API server
- * asks, and not before a reconcile, when nobody writes.
+ * The admission request for a write, which a {@link Check} method may take as its second parameter. Such a method is
+ * called only during admission, not before a reconciliation.
  *
- * <p>So an {@link Operator}'s rule of this kind does not hold while the API server cannot ask. One that always must belongs in a {@link Webhook} with
- * {@code failurePolicy = Fail}.
+ * <p>An {@link Operator}'s check of this kind is therefore skipped while its webhook is unreachable. A rule that must
+ * always be enforced belongs in a {@link Webhook} with {@code failurePolicy = Fail}.
  */
 public final class Admission<T extends HasMetadata> {
 
@@ -24,34 +24,36 @@ public final class Admission<T extends HasMetadata> {
     private final List<String> warnings = new ArrayList<>();
     private final Map<String, String> auditAnnotations = new LinkedHashMap<>();
 
-    /** @param old the object before the write; null when it is made */
+    /**
+     * @param old the object before the write, or null for a create request
+     */
     public Admission(@Nullable T old, UserInfo user, boolean dryRun) {
         this.old = old;
         this.user = user;
         this.dryRun = dryRun;
     }
 
-    /** The object as it is stored; empty when it is made. */
+    /** Returns the stored object ({@code oldObject}), or empty for a create request. */
     public Optional<T> old() {
         return Optional.ofNullable(old);
     }
 
-    /** Who writes. */
+    /** Returns the user who sent the request. */
     public UserInfo user() {
         return user;
     }
 
-    /** Whether nothing will be stored, so that nothing may be done outside either. */
+    /** Returns whether the request is a dry run, in which case the method must have no side effects. */
     public boolean isDryRun() {
         return dryRun;
     }
 
-    /** Has the user's client show this, whether or not the object is admitted. */
+    /** Adds a warning for the user's client to display, whether or not the request is admitted. */
     public void warn(String message) {
         warnings.add(message);
     }
 
-    /** Notes this in the API server's audit log, under the webhook's name and this key. */
+    /** Adds an annotation to the API server's audit event. The key is prefixed with the webhook's name. */
     public void audit(String key, String value) {
         auditAnnotations.put(key, value);
     }

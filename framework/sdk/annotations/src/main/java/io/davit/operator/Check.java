@@ -7,9 +7,11 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * A method that throws {@link Stalled} if the resource is invalid. It runs before every reconcile; nothing is written if it throws.
+ * Marks a method that validates the resource and throws {@link Stalled} if it is invalid. The method runs before every
+ * reconciliation; if it throws, no objects are written.
  *
- * <p>With {@code davit-webhook} the API server asks it too, and refuses what is invalid. It may then take an {@link Admission} beside the resource.
+ * <p>With {@code davit-webhook} on the class path, the method also serves as a validating admission webhook, so the API
+ * server rejects invalid resources. It may then take an {@link Admission} as its second parameter.
  */
 @Documented
 @Target(ElementType.METHOD)

@@ -7,10 +7,11 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * The method that runs before a deleted resource is gone, again until it succeeds. An operator has at most one.
+ * Marks the operator's finalizer method. It runs before a deleted resource is removed, and is retried until it
+ * succeeds. An operator has at most one.
  *
- * <p>It also runs when the resource no longer matches the operator's selector. Its parameters are {@code Optional} or {@code List}, since
- * anything may be missing by then.
+ * <p>It also runs when the resource stops matching the operator's selector. Parameters that take other methods' results
+ * must be {@code Optional} or {@code List}, because those objects may no longer exist.
  */
 @Documented
 @Target(ElementType.METHOD)

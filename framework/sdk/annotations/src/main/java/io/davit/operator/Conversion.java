@@ -3,10 +3,12 @@ package io.davit.operator;
 import io.fabric8.kubernetes.client.CustomResource;
 
 /**
- * A bean that converts between the stored version of a custom resource and another served one. With {@code davit-webhook} the API server asks it.
- * Metadata and conditions are copied by the framework.
+ * A bean that converts between the storage version of a custom resource and another served version. With {@code
+ * davit-webhook} on the class path, it serves as the CRD's conversion webhook. The framework copies metadata and
+ * conditions.
  *
- * <p>It must be able to convert whatever the schema admits: one object that it cannot convert keeps all of its kind from being listed.
+ * <p>It must handle every object that the schema accepts: a single failed conversion fails list requests for the whole
+ * kind.
  */
 public interface Conversion<S extends CustomResource<?, ?>, O extends CustomResource<?, ?>> {
 

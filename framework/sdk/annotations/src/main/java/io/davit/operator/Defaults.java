@@ -7,9 +7,11 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * The method that returns the resource's spec with defaults for what is not set. It runs before every reconcile.
+ * Marks the method that returns the resource's spec with defaults applied to unset fields. It runs before every
+ * reconciliation.
  *
- * <p>With {@code davit-webhook} the API server asks it too, and stores the defaults. In a {@link Webhook} it may return the whole object.
+ * <p>With {@code davit-webhook} on the class path, the method also serves as a mutating admission webhook, so the
+ * defaults are persisted. In a {@link Webhook} it may return the entire object.
  */
 @Documented
 @Target(ElementType.METHOD)

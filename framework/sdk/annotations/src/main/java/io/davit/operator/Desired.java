@@ -7,10 +7,12 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * A method that returns an object which should exist, an {@code Optional} of it, or a {@code List}.
+ * Marks a method that returns the desired state of a dependent object, as the object itself, an {@code Optional} or a
+ * {@code List}.
  *
- * <p>The object gets the resource's name, namespace and ownership where it has none, and is applied on the server if it differs. What an
- * empty {@code Optional} or a shorter {@code List} no longer names is deleted; an exception or {@code null} deletes nothing.
+ * <p>The object's name, namespace and owner reference default to those derived from the resource. It is written with
+ * server-side apply if it differs from the live object. Objects that an empty {@code Optional} or a shorter {@code
+ * List} no longer includes are deleted. Throwing an exception or returning {@code null} deletes nothing.
  */
 @Documented
 @Target(ElementType.METHOD)
@@ -18,24 +20,27 @@ import java.lang.annotation.Target;
 public @interface Desired {
 
     /**
-     * The part of the resource that the object is. Required where several methods return the same kind. It is a suffix of the object's name
-     * and a label's value, so it stays when the method is renamed.
+     * The component name of the object, required if several methods return the same kind. It is used as a suffix of the
+     * object's name and as a label value, so renaming the method does not affect the object.
      */
     String value() default "";
 
-    /** Objects may be in other namespaces than the resource. */
+    /** Whether the objects may be in namespaces other than the resource's. */
     boolean anyNamespace() default false;
 
     /**
-     * Objects stay when they are no longer desired, and when the resource is deleted. This is recorded on each object, so it also holds for later
-     * releases of the operator.
+     * Whether to retain the objects when they are no longer desired or the resource is deleted. The setting is recorded
+     * on each object, so later releases of the operator honor it too.
      */
     boolean keep() default false;
 
-    /** The resource is {@code Ready} only when these objects are. */
+    /** Whether the resource's {@code Ready} condition waits for these objects to be ready. */
     boolean awaited() default true;
 
-    /** Objects are deleted and created again if a change affects an immutable field and the replacement passes a dry run. */
+    /**
+     * Whether to delete and recreate an object if a change affects an immutable field and the replacement passes a dry
+     * run.
+     */
     boolean recreate() default false;
 
     /** What happens to the dependents of an object that is recreated, such as its pods. */

@@ -7,25 +7,32 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * A method that brings something outside the cluster to the desired state, and returns what other methods need to know of it.
+ * Marks a method that reconciles an external resource, outside the cluster, and returns any result that other methods
+ * need.
  *
- * <p>It is called when one of its parameters changed, and at regular intervals, so it must be repeatable. With a {@link Progress} as parameter it
- * may take as long as it needs.
+ * <p>The method is called when one of its arguments changes and also periodically, so it must be idempotent. If it
+ * takes a {@link Progress} parameter, it runs in the background without a time limit.
  */
 @Documented
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.RUNTIME)
 public @interface External {
 
-    /** How often to call it without a change, since nothing outside can be watched: {@code 30s}, {@code 10m}, {@code 1h}. */
+    /**
+     * The resync interval, such as {@code 30s}, {@code 10m} or {@code 1h}. External state cannot be watched, so the
+     * method is called this often even if nothing has changed.
+     */
     String every() default "10m";
 
-    /** Nothing has to be cleaned up when the resource is deleted. Otherwise a {@link Cleanup} method is required. */
+    /**
+     * Whether the external resource is retained when the resource is deleted. If false, the operator must have a {@link
+     * Cleanup} method.
+     */
     boolean keep() default false;
 
     /**
-     * The work goes on for as long as nothing ends it, such as that of a method which follows something. What it {@linkplain Progress#report reports} is its
-     * result, so the resource can be {@code Ready} meanwhile.
+     * Whether the method runs until it is interrupted, for example to follow a stream. The last value it {@linkplain
+     * Progress#report reports} is its result, so the resource can be {@code Ready} while it runs.
      */
     boolean endless() default false;
 }

@@ -6,7 +6,10 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
-/** Names and label values that fit: both end at 63 characters for most kinds. The form is permanent, since selectors contain it. */
+/**
+ * Shortens names and label values to their length limit, which is 63 characters for most kinds. The format must never
+ * change, because selectors contain the results.
+ */
 final class Names {
 
     private static final int LIMIT = 63;
@@ -17,12 +20,15 @@ final class Names {
 
     private Names() {}
 
-    /** The text itself if it fits, otherwise its beginning and a hash of the whole. */
+    /** Returns the string unchanged if it fits, otherwise a prefix followed by a hash of the full string. */
     static String shortened(String text) {
         return text.length() <= LIMIT ? text : hashed(text, text, LIMIT);
     }
 
-    /** The name itself if it is valid for the kind, otherwise its beginning without dots and a hash of the whole. */
+    /**
+     * Returns the name unchanged if it is valid for the kind, otherwise a prefix without dots followed by a hash of the
+     * full name.
+     */
     static String fitted(String name, Class<? extends HasMetadata> kind) {
         return switch (HasMetadata.getFullResourceName(kind)) {
             case "services", "namespaces" -> label(name, LIMIT);

@@ -5,8 +5,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The time of this reconcile. Asking whether a moment is {@link #reached} also sets the alarm: the next reconcile comes at the first moment
- * that was not.
+ * The time of the current reconciliation. Calling {@link #reached} also schedules a requeue: the resource is reconciled
+ * again at the earliest queried instant that is still in the future.
  */
 public final class Now {
 
@@ -17,7 +17,7 @@ public final class Now {
         this.instant = instant;
     }
 
-    /** For tests without a cluster: {@code Now.at("2026-01-01T00:05:00Z")}. */
+    /** Creates an instance for unit tests, such as {@code Now.at("2026-01-01T00:05:00Z")}. */
     public static Now at(String instant) {
         return new Now(Instant.parse(instant));
     }
@@ -40,7 +40,7 @@ public final class Now {
         return instant;
     }
 
-    /** When the next reconcile is due. */
+    /** Returns the time of the scheduled requeue, if any. */
     public Optional<Instant> next() {
         return Optional.ofNullable(next);
     }

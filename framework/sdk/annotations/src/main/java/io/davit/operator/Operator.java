@@ -8,10 +8,13 @@ import java.lang.annotation.Target;
 import org.springframework.stereotype.Component;
 
 /**
- * A Spring bean whose annotated methods say what should exist for one resource: the type of their first parameter.
+ * Marks a Spring bean as a controller. Its annotated methods declare the desired state for one kind of resource, which
+ * is the type of their first parameter.
  *
- * <p>Methods are functions of what they are given. They may be called again at any time and in parallel, so fields hold beans, not state. A
- * parameter other than the resource and {@link Now} is named like the method that gives it.
+ * <p>The methods must depend only on their arguments. They may be called again at any time and concurrently, so fields
+ * should hold
+ * beans, not state. A parameter other than the resource and {@link Now} receives the result of the method with the same
+ * name.
  *
  * <pre>{@code
  * @Operator
@@ -29,14 +32,17 @@ import org.springframework.stereotype.Component;
 public @interface Operator {
 
     /**
-     * The operator's name in the cluster: field manager, prefix of labels and annotations, finalizer. By default {@code <plural>.<group>}
-     * of the resource. Required where the resource is not a custom resource. It cannot change once objects exist.
+     * The operator's name, used for its field manager, its finalizer, and the prefix of its labels and annotations.
+     * Defaults to the resource's {@code <plural>.<group>}, and is required if the resource is not a custom resource. It
+     * must not change once objects exist.
      */
     String name() default "";
 
-    /** A label selector such as {@code example.com/share=yes}: only matching resources are reconciled. */
+    /** A label selector such as {@code example.com/share=yes}. Only matching resources are reconciled. */
     String selector() default "";
 
-    /** Kinds that an earlier release of this operator made and this one does not: what is left of them is deleted. */
+    /**
+     * Kinds that an earlier release of this operator created and this one does not. Their leftover objects are deleted.
+     */
     Class<?>[] retired() default {};
 }

@@ -1,17 +1,18 @@
 package io.davit.operator;
 
 /**
- * Taken by an {@link External} method whose work takes longer than a moment: it runs in the background, and the resource is reconciled again
- * when it ends.
+ * A parameter that makes a long-running {@link External} method run in the background. The resource is reconciled again
+ * when the method returns.
  *
- * <p>Until then, methods that take its result wait, and those that take an {@code Optional} of it are given what was {@linkplain #report
- * reported} last. The thread is interrupted when the resource is deleted, or the operator stops.
+ * <p>Until then, methods that depend on its result wait, and methods that take it as an {@code Optional} receive the
+ * last {@linkplain #report reported} value. The thread is interrupted when the resource is deleted or the operator
+ * stops.
  *
- * @param <T> what the method returns
+ * @param <T> the method's return type
  */
 @FunctionalInterface
 public interface Progress<T> {
 
-    /** Says what the work has come to so far. It may be called often: what follows within a second is told together. */
+    /** Reports an intermediate result. May be called frequently: reports within one second are coalesced. */
     void report(T soFar);
 }

@@ -8,8 +8,9 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * What a class needs beyond the rights that its annotated methods tell: for beans that use a client, and for reconcilers of
- * java-operator-sdk.
+ * Declares RBAC permissions that a class needs in addition to those derived from its annotated methods. Use it for
+ * beans that call a client directly and for java-operator-sdk reconcilers. The counterpart of {@code
+ * +kubebuilder:rbac}.
  */
 @Documented
 @Repeatable(RbacRule.List.class)
@@ -25,13 +26,19 @@ public @interface RbacRule {
 
     String[] verbs();
 
-    /** Names of the only objects concerned; by default all. Requests that list, watch or create have no name. */
+    /**
+     * Restricts the rule to objects with these names. By default it applies to all objects. List, watch and create
+     * requests carry no name.
+     */
     String[] resourceNames() default {};
 
-    /** The right holds in all namespaces, also where the operator watches only some. Always so for resources without a namespace. */
+    /**
+     * Whether the permission applies in all namespaces, even if the operator watches only some. Always the case for
+     * cluster-scoped resources.
+     */
     boolean allNamespaces() default false;
 
-    /** Several rules on one class. */
+    /** The container annotation for repeated rules. */
     @Documented
     @Target(ElementType.TYPE)
     @Retention(RetentionPolicy.RUNTIME)

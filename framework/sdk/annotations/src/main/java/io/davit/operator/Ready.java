@@ -6,7 +6,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** On a parameter: the method is called only when the object is ready, by the rules of kstatus. */
+/** Marks a parameter whose object must be ready, according to the kstatus rules, before the method is called. */
 @Documented
 @Target(ElementType.PARAMETER)
 @Retention(RetentionPolicy.RUNTIME)

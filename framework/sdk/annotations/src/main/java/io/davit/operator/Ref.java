@@ -3,11 +3,11 @@ package io.davit.operator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One object by name.
+ * A reference to one object by name.
  *
- * @param namespace null for the resource's own, and for kinds without namespaces
+ * @param namespace null for the resource's own namespace and for cluster-scoped kinds
  */
-@SuppressWarnings("unused") // T tells the kind
+@SuppressWarnings("unused") // T specifies the kind
 public record Ref<T>(@Nullable String namespace, String name) {
 
     public static <T> Ref<T> to(String name) {

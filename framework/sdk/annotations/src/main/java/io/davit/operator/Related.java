@@ -7,18 +7,23 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * A method that names objects which others make: it returns a {@link Ref}, an {@code Optional} of it, or a {@link Selection}.
+ * Marks a method that references objects which the operator reads and watches but does not manage. It returns a {@link
+ * Ref}, an {@code Optional} of one, or a {@link Selection}.
  *
- * <p>It takes the resource alone, since it also answers which resources a changed object concerns.
+ * <p>It takes only the resource, because it is also used to map a changed object to the resources that must be
+ * reconciled.
  */
 @Documented
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.RUNTIME)
 public @interface Related {
 
-    /** A label selector that narrows what is watched and kept in memory. Objects that do not match it count as missing. */
+    /**
+     * A label selector that limits which objects are watched and cached. Objects that do not match are treated as
+     * missing.
+     */
     String selector() default "";
 
-    /** Objects may be in other namespaces than the resource. */
+    /** Whether the objects may be in namespaces other than the resource's. */
     boolean anyNamespace() default false;
 }

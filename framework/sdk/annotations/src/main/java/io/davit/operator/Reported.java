@@ -7,9 +7,11 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * A method that returns the resource's status, or a {@code Condition} to stand beside {@code Ready}. An empty {@code Optional} leaves the status as it is.
+ * Marks a method that returns the resource's status, or a {@code Condition} to set in addition to {@code Ready}. An
+ * empty {@code Optional} leaves the status unchanged.
  *
- * <p>{@code Ready}, {@code Reconciling}, {@code Stalled} and {@code observedGeneration} are added by the framework.
+ * <p>The framework adds the {@code Ready}, {@code Reconciling} and {@code Stalled} conditions and {@code
+ * observedGeneration}.
  */
 @Documented
 @Target(ElementType.METHOD)

@@ -7,7 +7,7 @@ import java.util.Base64;
 import java.util.Locale;
 import java.util.Map;
 
-/** Short forms for what every operator reads of objects. Import them statically. */
+/** Convenience methods for names, labels and Secret data, intended for static import. */
 public final class Resources {
 
     private Resources() {}
@@ -16,24 +16,28 @@ public final class Resources {
         return object.getMetadata().getName();
     }
 
-    /** {@code hello-html} for a part of {@code hello}; at most 63 characters, the end of a longer one replaced by a hash. */
+    /**
+     * Returns the name of a component of the object, such as {@code hello-html} for {@code hello}. A name longer than
+     * 63 characters is truncated and ends with a hash.
+     */
     public static String name(HasMetadata object, String part) {
         return Names.shortened(name(object) + "-" + part);
     }
 
     /**
-     * The default name of a {@link Desired} object of this kind. It has at most 52 characters for a StatefulSet or CronJob and 63 for a Job,
-     * Service or Namespace, and no dots where the kind forbids them.
+     * Returns the default name of a {@link Desired} object of this kind. It has at most 52 characters for a StatefulSet
+     * or CronJob and 63 for a Job, Service or Namespace, and no dots if the kind forbids them.
      *
-     * @param part empty for none
+     * @param part the component name, or empty for none
      */
     public static String name(HasMetadata object, String part, Class<? extends HasMetadata> kind) {
         return Names.fitted(part.isEmpty() ? name(object) : name(object, part), kind);
     }
 
     /**
-     * Labels for the pods of this resource and no others, for use in selectors: {@code app.kubernetes.io/name}, the kind in lower case, and
-     * {@code app.kubernetes.io/instance}, the resource's name. Selectors are immutable, so these labels never change.
+     * Returns selector labels that identify the pods of this resource: {@code app.kubernetes.io/name} is the kind in
+     * lower case, and {@code app.kubernetes.io/instance} is the resource's name. Selectors are immutable, so these
+     * labels never change.
      */
     public static Map<String, String> labels(HasMetadata object) {
         return Map.of(
@@ -44,7 +48,7 @@ public final class Resources {
     }
 
     /**
-     * The text under a key of a Secret, decoded.
+     * Returns the decoded value of a key in a Secret.
      *
      * @throws Waiting if the Secret has no such key
      */

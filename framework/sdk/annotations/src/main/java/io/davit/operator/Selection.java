@@ -2,15 +2,15 @@ package io.davit.operator;
 
 import java.util.Map;
 
-/** All objects that have these labels. */
-@SuppressWarnings("unused") // T tells the kind
+/** Selects all objects that have the given labels. */
+@SuppressWarnings("unused") // T specifies the kind
 public record Selection<T>(Map<String, String> labels) {
 
     public Selection {
         labels = Map.copyOf(labels);
     }
 
-    /** All objects of the kind. */
+    /** Selects all objects of the kind. */
     public static <T> Selection<T> all() {
         return new Selection<>(Map.of());
     }

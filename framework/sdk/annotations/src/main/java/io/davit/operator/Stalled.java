@@ -1,9 +1,10 @@
 package io.davit.operator;
 
 /**
- * Thrown by a method that cannot succeed until somebody changes the resource or another object that the method takes. There are no retries.
+ * A terminal error, thrown by a method that cannot succeed until the resource or another of its arguments changes. The
+ * method is not retried.
  *
- * <p>The reason, one word in CamelCase, and the message become those of the {@code Ready} and {@code Stalled} conditions.
+ * <p>The reason, a single CamelCase word, and the message are set on the {@code Ready} and {@code Stalled} conditions.
  */
 public final class Stalled extends RuntimeException {
 

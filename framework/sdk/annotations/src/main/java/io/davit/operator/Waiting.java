@@ -5,9 +5,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Thrown by a method that cannot give its result yet. It is called again when something that it takes changes, and after growing pauses.
+ * Thrown by a method that cannot produce its result yet. The method is retried with exponential backoff, and whenever
+ * one of its arguments changes.
  *
- * <p>The reason, one word in CamelCase, and the message become those of the {@code Ready} condition.
+ * <p>The reason, a single CamelCase word, and the message are set on the {@code Ready} condition.
  */
 public final class Waiting extends RuntimeException {
 
@@ -21,7 +22,7 @@ public final class Waiting extends RuntimeException {
         this.reason = reason;
     }
 
-    /** Calls again after this time instead of growing pauses. */
+    /** Retries after the given delay instead of using exponential backoff. */
     public Waiting retryAfter(Duration given) {
         pause = given;
         return this;

@@ -8,9 +8,12 @@ import java.lang.annotation.Target;
 import org.springframework.stereotype.Component;
 
 /**
- * A Spring bean whose {@link Check} and {@link Defaults} methods the API server asks about writes, mostly of others' kinds. Those of an
- * {@link Operator} need no such bean: they are asked as they stand. But writes of its kind are admitted while nobody answers; a rule that must hold
- * even then belongs here, with {@code failurePolicy = Fail}.
+ * Marks a Spring bean whose {@link Check} and {@link Defaults} methods are admission webhooks, typically for kinds that
+ * the application
+ * does not own. The methods of an {@link Operator} are registered as webhooks without this annotation, but they fail
+ * open: writes are
+ * admitted while the webhook is unreachable. A rule that must always be enforced belongs here, with {@code
+ * failurePolicy = Fail}.
  *
  * <pre>{@code
  * @Webhook(name = "image-policy")
@@ -19,8 +22,9 @@ import org.springframework.stereotype.Component;
  * }
  * }</pre>
  *
- * <p>The API server asks about objects outside {@code kube-system}, {@code kube-node-lease} and the application's own namespace, so that a cluster
- * can always start.
+ * <p>Objects in {@code kube-system}, {@code kube-node-lease} and the application's own namespace are exempt, so that a
+ * cluster can always
+ * start.
  */
 @Documented
 @Component
@@ -28,17 +32,17 @@ import org.springframework.stereotype.Component;
 @Retention(RetentionPolicy.RUNTIME)
 public @interface Webhook {
 
-    /** The first word of the webhook's name, which users see when it refuses something. */
+    /** The first segment of the webhook's name, which users see when it denies a request. */
     String name();
 
-    /** What becomes of a write while the API server cannot ask. */
+    /** How the API server handles a request when it cannot call the webhook. */
     FailurePolicy failurePolicy() default FailurePolicy.Ignore;
 
-    /** As in the configurations of Kubernetes. */
+    /** The {@code failurePolicy} of a Kubernetes webhook configuration. */
     enum FailurePolicy {
-        /** It is admitted. */
+        /** The request is admitted. */
         Ignore,
-        /** It is refused. */
+        /** The request is rejected. */
         Fail
     }
 }

@@ -1,4 +1,7 @@
-/** What an operator's author writes: annotations for the methods of one class, and the few types that these methods use. */
+/**
+ * The API for writing operators: annotations for the methods of an operator class, and the types that those methods
+ * use.
+ */
 @NullMarked
 package io.davit.operator;
 

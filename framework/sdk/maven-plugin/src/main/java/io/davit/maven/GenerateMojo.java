@@ -14,7 +14,7 @@ import org.apache.maven.plugins.annotations.Parameter;
 import org.apache.maven.plugins.annotations.ResolutionScope;
 import org.apache.maven.project.MavenProject;
 
-/** Makes custom resource definitions and a Helm chart of the project's operators, and tells of changes that break stored objects. */
+/** Generates CRDs and a Helm chart from the project's operators, and reports CRD changes that break stored objects. */
 @Mojo(
         name = "generate",
         defaultPhase = LifecyclePhase.PROCESS_CLASSES,
@@ -29,43 +29,46 @@ public final class GenerateMojo extends AbstractMojo {
     @Parameter(defaultValue = "${plugin.artifacts}", readonly = true, required = true)
     List<Artifact> pluginArtifacts;
 
-    /** Leaves everything out. */
+    /** Skips generation. */
     @Parameter(property = "davit.skip")
     boolean skip;
 
-    /** Where definitions go, one file each. */
+    /** The output directory for CRDs, one file each. */
     @Parameter(defaultValue = "${project.build.outputDirectory}/META-INF/fabric8", required = true)
     File definitions;
 
-    /** Where the Helm chart goes. */
+    /** The output directory for the Helm chart. */
     @Parameter(defaultValue = "${project.build.directory}/davit/chart", required = true)
     File chart;
 
-    /** Files of your own for the chart. They may replace generated ones. */
+    /** A directory of additional chart files. They may replace generated ones. */
     @Parameter(defaultValue = "${project.basedir}/src/main/chart")
     File chartFiles;
 
-    /** What tests found out about the operators' rights. There need not be such a file. */
+    /** The optional file of RBAC permissions recorded by tests. */
     @Parameter(defaultValue = "${project.basedir}/src/main/rights.yaml")
     File rights;
 
-    /** The application's image without a tag; its tag is the project's version. */
+    /** The application's image without a tag. The tag is the project version. */
     @Parameter(property = "davit.image", defaultValue = "${project.artifactId}")
     String image;
 
-    /** The oldest Kubernetes that the application supports, such as 1.30. The chart requires a newer one if its CRDs or webhooks do. */
+    /**
+     * The minimum Kubernetes version that the application supports, such as 1.30. The chart requires a newer one if its
+     * CRDs or webhooks do.
+     */
     @Parameter(property = "davit.kubeVersion")
     String kubeVersion;
 
-    /** The definitions of the last release, to compare with. Nothing is compared as long as there is no such folder. */
+    /** The directory with the CRDs of the last release. The comparison is skipped if it does not exist. */
     @Parameter(defaultValue = "${project.basedir}/src/main/crds")
     File baseline;
 
-    /** Writes today's definitions to the baseline: for each release, and to accept a change. */
+    /** Writes the current CRDs to the baseline. Use it for each release and to accept a breaking change. */
     @Parameter(property = "davit.baseline.update")
     boolean updateBaseline;
 
-    /** Fails the build where a changed definition breaks stored objects. */
+    /** Fails the build if a CRD change breaks stored objects. */
     @Parameter(property = "davit.baseline.strict")
     boolean strict;
 

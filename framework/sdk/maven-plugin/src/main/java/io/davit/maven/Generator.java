@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** Davit's generator, loaded with a project's class path: it reads that project's annotations with that project's libraries. */
+/**
+ * Loads Davit's generator on a project's class path, so that it reads the project's annotations with the project's
+ * libraries.
+ */
 final class Generator {
 
     private static final String NAME = "io.davit.generator.build.Generation";
@@ -24,15 +27,15 @@ final class Generator {
     }
 
     /**
-     * Runs {@code Generation.run}, which describes the parameters.
+     * Calls {@code Generation.run}, which documents the parameters.
      *
-     * @throws IllegalArgumentException with all mistakes in the project's classes, one a line
+     * @throws IllegalArgumentException listing all errors in the project's classes, one per line
      */
     @SuppressWarnings("unchecked")
     List<String> run(Map<String, String> settings, Consumer<String> warnings) {
         Thread thread = Thread.currentThread();
         ClassLoader before = thread.getContextClassLoader();
-        // A project without a logging library is no reason for a warning.
+        // Suppresses SLF4J's warning for projects without a logging provider.
         System.setProperty("slf4j.internal.verbosity", "ERROR");
         URL[] urls = classPath.stream().map(Generator::url).toArray(URL[]::new);
         try (URLClassLoader loader = new URLClassLoader(urls, ClassLoader.getPlatformClassLoader())) {

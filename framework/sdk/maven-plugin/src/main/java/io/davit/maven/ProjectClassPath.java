@@ -11,8 +11,8 @@ import org.apache.maven.artifact.Artifact;
 import org.apache.maven.artifact.ArtifactUtils;
 
 /**
- * The project's class path with the generator on it. Of a library that both need the project's release is taken, since the project's classes
- * were compiled with it.
+ * The project's class path plus the generator. If both need a library, the project's version wins, because the project
+ * was compiled against it.
  */
 final class ProjectClassPath {
 
@@ -36,7 +36,7 @@ final class ProjectClassPath {
         return Stream.concat(Stream.of(classes), files.values().stream()).toList();
     }
 
-    /** The project's libraries of one group, as a path. */
+    /** Returns the project's dependencies with the given group ID, as a class path. */
     String ofGroup(String group) {
         return project.stream()
                 .filter(each -> isClasses(each) && each.getGroupId().equals(group))

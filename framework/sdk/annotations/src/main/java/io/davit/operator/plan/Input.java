@@ -1,31 +1,31 @@
 package io.davit.operator.plan;
 
-/** What a method is given for a parameter. */
+/** The source of a method's argument. */
 public sealed interface Input {
 
     /** The resource itself. */
     record Resource() implements Input {}
 
-    /** The time of the reconcile. */
+    /** The time of the reconciliation. */
     record Time() implements Input {}
 
-    /** Takes what the method has come to so far; it runs in the background. */
+    /** The callback for intermediate results. The method runs in the background. */
     record Progress() implements Input {}
 
-    /** The request that wants to write the resource. */
+    /** The admission request. */
     record Asked() implements Input {}
 
     /**
-     * What another method gave.
+     * The result of another method.
      *
-     * @param step the method's name
-     * @param many how the parameter takes it
-     * @param ready whether it must be ready first
+     * @param step that method's name
+     * @param many the cardinality of the parameter
+     * @param ready whether the result must be ready first
      */
     record Result(String step, Shape.Many many, boolean ready) implements Input {}
 
     /**
-     * What the method itself gave before.
+     * The method's own previous result.
      *
      * @param many {@code OPTIONAL} or {@code LIST}
      */

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads {@code 30s}, {@code 10m}, {@code 1h}. */
+/** Parses intervals such as {@code 30s}, {@code 10m} and {@code 1h}. */
 final class Interval {
 
     private static final Pattern FORM = Pattern.compile("([1-9][0-9]{0,8})([smhd])");

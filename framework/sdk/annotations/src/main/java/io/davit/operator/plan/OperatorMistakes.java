@@ -2,7 +2,7 @@ package io.davit.operator.plan;
 
 import java.util.List;
 
-/** The class of an operator or a webhook cannot be used as it is written. Each mistake names the method and the remedy. */
+/** Thrown if an operator or webhook class is invalid. Each error names the method and the fix. */
 public final class OperatorMistakes extends IllegalArgumentException {
 
     private static final long serialVersionUID = 1;

@@ -2,7 +2,10 @@ package io.davit.operator.plan;
 
 import java.util.regex.Pattern;
 
-/** The rule for an operator's name: a DNS subdomain, short enough for the field manager, finalizers and labels made with it. */
+/**
+ * Validates an operator's name. It must be a DNS subdomain that is short enough for the field manager, finalizers and
+ * labels derived from it.
+ */
 final class OperatorName {
 
     private static final int LONGEST = 120;

@@ -8,14 +8,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What an operator's class says, read once at start, and at build time by the generator.
+ * The model of an operator class, read once at startup, and at build time by the generator.
  *
- * @param type the class with the methods
+ * @param type the operator class
  * @param name the operator's name in the cluster
  * @param resource the kind that it reconciles
  * @param selector a label selector, or empty
- * @param steps its methods in an order in which each comes after those whose results it takes
- * @param retired kinds that earlier releases made
+ * @param steps its methods in dependency order
+ * @param retired kinds that earlier releases created
  */
 public record OperatorPlan(
         Class<?> type,
@@ -26,9 +26,9 @@ public record OperatorPlan(
         List<Class<? extends HasMetadata>> retired) {
 
     /**
-     * Reads the class.
+     * Reads and validates the class.
      *
-     * @throws OperatorMistakes with all mistakes at once
+     * @throws OperatorMistakes listing all errors
      */
     public static OperatorPlan of(Class<?> type) {
         return new PlanReader(type).read();
@@ -42,7 +42,7 @@ public record OperatorPlan(
         return steps(Role.CLEANUP).findFirst();
     }
 
-    /** Whether the resource is in a namespace. */
+    /** Returns whether the resource is namespaced. */
     public boolean namespaced() {
         return isNamespaced(resource);
     }
@@ -52,15 +52,18 @@ public record OperatorPlan(
     }
 
     /**
-     * Whether something is left to do when the resource is deleted that garbage collection does not: a cleanup, or objects that cannot be
-     * owned across namespaces.
+     * Returns whether deleting the resource requires more than garbage collection: a cleanup method, or objects that
+     * cannot have an owner reference because they are in other namespaces.
      */
     public boolean needsFinalizer() {
         return cleanup().isPresent()
                 || steps(Role.DESIRED).anyMatch(step -> !step.desired().keep() && !isOwned(step));
     }
 
-    /** Whether a method's objects have the resource as their owner, so that garbage collection deletes them with it. */
+    /**
+     * Returns whether a method's objects get an owner reference to the resource, so that they are garbage collected
+     * with it.
+     */
     public boolean isOwned(Step desired) {
         Class<?> kind = desired.gives().type();
         return !desired.desired().keep()

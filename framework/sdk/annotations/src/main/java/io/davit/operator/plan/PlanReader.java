@@ -22,7 +22,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Reads one class into a plan, or tells everything that is wrong with it. */
+/** Reads an operator class into an {@link OperatorPlan}, or reports all of its errors. */
 final class PlanReader {
 
     private final Class<?> type;
@@ -62,7 +62,7 @@ final class PlanReader {
                 settings == null ? List.of() : retired(settings));
     }
 
-    /** Methods of the class and its superclasses, in an order that does not depend on the compiler. */
+    /** Returns the annotated methods of the class and its superclasses in a deterministic order. */
     static List<Method> annotated(Class<?> type) {
         Map<String, Method> found = new TreeMap<>();
         for (Class<?> at = type; at != null && at != Object.class; at = at.getSuperclass()) {
@@ -157,7 +157,7 @@ final class PlanReader {
         return new Input.Result(parameter.getName(), wanted.many(), parameter.isAnnotationPresent(Ready.class));
     }
 
-    /** The object before the write is of the same kind as the one after it. */
+    /** Returns whether the type argument of the {@code Admission} parameter matches the method's resource parameter. */
     static boolean isOfTheSameKind(Method method, Parameter admission) {
         return Shape.of(admission.getParameterizedType()).type().isAssignableFrom(method.getParameterTypes()[0]);
     }

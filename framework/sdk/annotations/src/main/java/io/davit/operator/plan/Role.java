@@ -12,7 +12,7 @@ import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** What a method is for, in the order in which methods run that do not depend on each other. */
+/** The role of an operator method. Methods that do not depend on each other run in the order of these constants. */
 public enum Role {
     DEFAULTS(Defaults.class),
     CHECK(Check.class),
@@ -34,7 +34,7 @@ public enum Role {
                 .findFirst();
     }
 
-    /** Whether other methods may take the result as a parameter. */
+    /** Returns whether other methods may take the result as a parameter. */
     boolean gives() {
         return this == RELATED || this == DESIRED || this == EXTERNAL;
     }

@@ -10,13 +10,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How many of which type a method returns, or takes as a parameter.
+ * The cardinality and element type of a method's result or parameter.
  *
- * @param type of the objects themselves, whether they are returned or only named
+ * @param type the type of the objects, whether they are returned or only referenced
  */
 public record Shape(Many many, Class<?> type) {
 
-    /** One, one or none, or any number. */
+    /** The cardinality: exactly one, zero or one, or any number. */
     public enum Many {
         ONE,
         OPTIONAL,
@@ -48,7 +48,7 @@ public record Shape(Many many, Class<?> type) {
         };
     }
 
-    /** As an author writes it: {@code List<Secret>}. */
+    /** Returns the type as written in source code, such as {@code List<Secret>}. */
     @Override
     public String toString() {
         return switch (many) {

@@ -1,11 +1,11 @@
 package io.davit.operator.plan;
 
-/** How far apart two words are, for suggestions. */
+/** Computes edit distances for "did you mean" suggestions. */
 final class Spelling {
 
     private Spelling() {}
 
-    /** The Levenshtein distance. */
+    /** Returns the Levenshtein distance. */
     static int distance(String one, String other) {
         int[] row = new int[other.length() + 1];
         for (int j = 0; j < row.length; j++) {

@@ -11,10 +11,10 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * A method of an operator.
+ * An annotated method of an operator.
  *
- * @param gives what the method returns
- * @param inputs one for each parameter, the resource first
+ * @param gives the method's result type
+ * @param inputs the source of each argument, starting with the resource
  */
 public record Step(Method method, Role role, Shape gives, List<Input> inputs) {
 
@@ -22,43 +22,43 @@ public record Step(Method method, Role role, Shape gives, List<Input> inputs) {
         return method.getName();
     }
 
-    /** The settings of a {@link Role#DESIRED} method. */
+    /** Returns the annotation of a {@link Role#DESIRED} method. */
     public Desired desired() {
         return annotation(Desired.class);
     }
 
-    /** The settings of a {@link Role#RELATED} method. */
+    /** Returns the annotation of a {@link Role#RELATED} method. */
     public Related related() {
         return annotation(Related.class);
     }
 
-    /** The settings of an {@link Role#EXTERNAL} method. */
+    /** Returns the annotation of an {@link Role#EXTERNAL} method. */
     public External external() {
         return annotation(External.class);
     }
 
-    /** How often an {@link Role#EXTERNAL} method is called without a change. */
+    /** Returns the resync interval of an {@link Role#EXTERNAL} method. */
     public Duration every() {
         return Interval.parse(external().every()).orElseThrow();
     }
 
-    /** The names of the methods whose results it takes. */
+    /** Returns the names of the methods whose results this one takes. */
     public Stream<String> takes() {
         return inputs.stream()
                 .flatMap(input -> input instanceof Input.Result given ? Stream.of(given.step()) : Stream.of());
     }
 
-    /** Whether what it decides depends on what it gave before. */
+    /** Returns whether the method takes its own previous result. */
     public boolean takesPrevious() {
         return inputs.stream().anyMatch(Input.Previous.class::isInstance);
     }
 
-    /** Whether it takes longer than a reconcile may. */
+    /** Returns whether the method runs in the background, outside the reconciliation. */
     public boolean runsInBackground() {
         return inputs.stream().anyMatch(Input.Progress.class::isInstance);
     }
 
-    /** Whether it needs somebody who wants to write, so that it cannot run before a reconcile. */
+    /** Returns whether the method takes the admission request, and so cannot run before a reconciliation. */
     public boolean isForAdmissionOnly() {
         return inputs.stream().anyMatch(Input.Asked.class::isInstance);
     }

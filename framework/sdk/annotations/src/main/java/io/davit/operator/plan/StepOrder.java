@@ -9,7 +9,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Puts methods in an order in which each comes after those whose results it takes; among equals by role, then by name. */
+/** Sorts methods topologically by their dependencies, breaking ties by role and then by name. */
 final class StepOrder {
 
     private StepOrder() {}
@@ -34,7 +34,7 @@ final class StepOrder {
         return List.copyOf(ordered);
     }
 
-    /** Follows what is waited for until a method comes again. */
+    /** Follows unresolved dependencies until a method repeats, and describes that cycle. */
     private static String circle(Map<String, Step> open) {
         List<String> way = new ArrayList<>();
         Step at = open.values().iterator().next();

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What holds for the methods of an operator beyond whose parameter is whose. */
+/** Validates the methods of an operator, apart from parameter resolution. */
 final class StepRules {
 
     private static final Pattern PART = Pattern.compile("[a-z0-9]([-a-z0-9]{0,28}[a-z0-9])?");
@@ -119,7 +119,7 @@ final class StepRules {
         }
     }
 
-    /** A method that returns the resource's spec or status has the type that the resource's class names. */
+    /** Checks that a method returning the spec or status uses the type that the resource class declares. */
     private void returns(Step step, int argument, String what) {
         if (!CustomResource.class.isAssignableFrom(resource)) {
             mistakes.add("%s: %s is not a custom resource, so %s is not the operator's to return"
@@ -140,7 +140,7 @@ final class StepRules {
         }
     }
 
-    /** What a custom resource names as its spec or status. */
+    /** Returns the spec or status type argument of a custom resource class. */
     static @Nullable Type argument(Class<?> resource, int index) {
         for (Class<?> at = resource; at != null; at = at.getSuperclass()) {
             if (at.getGenericSuperclass() instanceof ParameterizedType generic

@@ -4,16 +4,16 @@ import io.davit.operator.Webhook;
 import java.util.List;
 
 /**
- * What a class with {@link Webhook} says, read once at start, and at build time by the generator.
+ * The model of a {@link Webhook} class, read once at startup, and at build time by the generator.
  *
- * @param steps its {@link Role#DEFAULTS} and {@link Role#CHECK} methods; each is for the kind of its first parameter
+ * @param steps its {@link Role#DEFAULTS} and {@link Role#CHECK} methods, each for the kind of its first parameter
  */
 public record WebhookPlan(Class<?> type, Webhook settings, List<Step> steps) {
 
     /**
-     * Reads the class.
+     * Reads and validates the class.
      *
-     * @throws OperatorMistakes with all mistakes at once
+     * @throws OperatorMistakes listing all errors
      */
     public static WebhookPlan of(Class<?> type) {
         return new WebhookReader(type).read();

@@ -14,13 +14,16 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Reads one class with {@link Webhook}, or tells everything that is wrong with it. */
+/** Reads a {@link Webhook} class into a {@link WebhookPlan}, or reports all of its errors. */
 final class WebhookReader {
 
-    /** The API server creates these for each request that it gets: who answers them late or wrongly locks everybody out. */
+    /**
+     * Reviews in these groups authenticate and authorize requests, so a slow or faulty webhook for them would lock out
+     * all users.
+     */
     private static final Set<String> NEVER = Set.of("authentication.k8s.io", "authorization.k8s.io");
 
-    /** Otherwise a webhook could forbid its own removal. */
+    /** Excluded because a webhook could otherwise block its own removal. */
     private static final String UNASKED = "admissionregistration.k8s.io";
 
     private final Class<?> type;

@@ -1,4 +1,6 @@
-/** Reads an operator's class: which method gives whose parameter, in which order methods run, and what is wrong with them. */
+/**
+ * Introspects an operator class: resolves parameters to methods, determines the execution order, and reports errors.
+ */
 @NullMarked
 package io.davit.operator.plan;
 

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The folder of a chart. It is made anew each time, and so must hold nothing else. */
+/** The output directory of a chart. It is regenerated on every build, so it must contain nothing else. */
 final class ChartFolder {
 
     private static final String MAIN = "Chart.yaml";
@@ -17,7 +17,9 @@ final class ChartFolder {
 
     private ChartFolder() {}
 
-    /** @param additions a folder whose files are added, or replace others */
+    /**
+     * @param additions a directory whose files are added to the chart or replace generated ones
+     */
     static void write(Path folder, Map<String, String> chart, @Nullable Path additions) {
         refuseOthers(folder);
         if (additions != null) {

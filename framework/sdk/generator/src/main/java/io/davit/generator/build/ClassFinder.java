@@ -14,14 +14,14 @@ import java.util.jar.JarFile;
 import java.util.stream.Stream;
 
 /**
- * Finds the classes that may say something of operators. The files are searched for names first, since to load all classes of an application
- * takes long, and fails where one needs a library that is not there.
+ * Scans for classes that are relevant to the generator. Class files are searched for marker names first, because
+ * loading every class of an application is slow and fails if an optional library is missing.
  */
 final class ClassFinder {
 
     private static final String END = ".class";
 
-    /** What stands in each class of interest: an annotation, or a type that it extends or implements. */
+    /** Every relevant class file contains one of these: an annotation or a supertype. */
     private static final List<String> NAMES = List.of(
             "Lio/davit/operator/Operator;",
             "Lio/davit/operator/Webhook;",
@@ -40,12 +40,14 @@ final class ClassFinder {
         this.optional = optional;
     }
 
-    /** @param places folders of classes, and JARs */
+    /**
+     * @param places class directories and JARs
+     */
     static List<Class<?>> in(Collection<Path> places, ClassLoader loader) {
         return new ClassFinder(loader, false).search(places);
     }
 
-    /** The same without classes that need what is not there, as those of libraries may. */
+    /** Scans libraries, skipping classes whose dependencies are missing. */
     static List<Class<?>> inLibraries(Collection<Path> places, ClassLoader loader) {
         return new ClassFinder(loader, true).search(places);
     }

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Definitions as files, named as the tools of fabric8 and java-operator-sdk expect them: {@code webpages.example.com-v1.yml}. */
+/** Reads and writes CRD files, named as fabric8 and java-operator-sdk expect: {@code webpages.example.com-v1.yml}. */
 final class DefinitionFiles {
 
     private static final String MADE = "# Made from classes by Davit: change those.\n";
@@ -24,12 +24,14 @@ final class DefinitionFiles {
         return files;
     }
 
-    /** Whether a file was written by an earlier run, and not by somebody else. */
+    /** Returns whether a file was written by an earlier run of the generator. */
     static boolean isMade(String name, String text) {
         return name.endsWith(END) && text.startsWith(MADE);
     }
 
-    /** @param files texts by their names; what is no YAML is passed over */
+    /**
+     * @param files file contents by name; files that are not YAML are skipped
+     */
     static List<CustomResourceDefinition> read(Map<String, String> files) {
         KubernetesSerialization yaml = new KubernetesSerialization(new ObjectMapper(), false);
         return files.entrySet().stream()
@@ -45,7 +47,7 @@ final class DefinitionFiles {
                 return definition;
             }
         } catch (RuntimeException e) {
-            // It is none of ours, whatever it is.
+            // Not a CRD; reported below.
         }
         throw new IllegalArgumentException(
                 "%s: no CustomResourceDefinition; a baseline has the definitions of the last release, one in each file"

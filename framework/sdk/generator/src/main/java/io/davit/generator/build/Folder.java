@@ -10,10 +10,10 @@ import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
-/** A folder of texts. */
+/** A directory of text files. */
 record Folder(Path path) {
 
-    /** All files by their paths, with slashes; none if there is no such folder. */
+    /** Returns all files by slash-separated path, or none if the directory does not exist. */
     Map<String, String> read() {
         Map<String, String> texts = new TreeMap<>();
         if (!Files.isDirectory(path)) {
@@ -38,9 +38,9 @@ record Folder(Path path) {
     }
 
     /**
-     * Brings the files up to date. One that has not changed is not touched, so that later steps of a build see no change.
+     * Updates the files. Unchanged files are not rewritten, so that later build steps see no change.
      *
-     * @param ours which files go if they are not among the new ones, by path and text
+     * @param ours selects, by path and content, the files to delete if they are not among the new ones
      */
     void write(Map<String, String> texts, BiPredicate<String, String> ours) {
         Map<String, String> present = read();

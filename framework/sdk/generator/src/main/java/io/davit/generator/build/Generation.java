@@ -22,30 +22,30 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** Writes what an application's classes say into files. */
+/** Generates CRDs and a Helm chart from an application's classes. */
 public final class Generation {
 
     private Generation() {}
 
     /**
-     * Reads classes with this class's own loader, so the application's class path has to be in it.
+     * Runs the generator. Classes are loaded with this class's own loader, which must include the application's class
+     * path.
      *
-     * <table>
-     * <caption>Settings, all of them optional</caption>
-     * <tr><td>{@code classes}</td><td>folders and JARs to search, as a path</td></tr>
-     * <tr><td>{@code libraries}</td><td>further ones, to search for operators but not for kinds</td></tr>
-     * <tr><td>{@code definitions}, {@code chart}</td><td>folders to write to</td></tr>
-     * <tr><td>{@code additions}</td><td>a folder of further files for the chart</td></tr>
-     * <tr><td>{@code rights}</td><td>a file with what tests found out about them</td></tr>
-     * <tr><td>{@code baseline}</td><td>a folder with the definitions of the last release</td></tr>
-     * <tr><td>{@code update}</td><td>{@code true} writes the baseline anew</td></tr>
-     * <tr><td>{@code name}, {@code version}, {@code description}, {@code image}</td><td>of the application</td></tr>
-     * <tr><td>{@code kubeVersion}</td><td>the oldest Kubernetes that it supports, such as {@code 1.30}</td></tr>
+     * <table> <caption>Settings, all optional</caption>
+     * <tr><td>{@code classes}</td><td>directories and JARs to scan, as a class path</td></tr>
+     * <tr><td>{@code libraries}</td><td>additional ones, scanned for operators but not for kinds</td></tr>
+     * <tr><td>{@code definitions}, {@code chart}</td><td>output directories for the CRDs and the chart</td></tr>
+     * <tr><td>{@code additions}</td><td>a directory of additional files for the chart</td></tr>
+     * <tr><td>{@code rights}</td><td>the file of permissions recorded by tests</td></tr>
+     * <tr><td>{@code baseline}</td><td>a directory with the CRDs of the last release</td></tr>
+     * <tr><td>{@code update}</td><td>{@code true} rewrites the baseline</td></tr>
+     * <tr><td>{@code name}, {@code version}, {@code description}, {@code image}</td><td>application metadata</td></tr>
+     * <tr><td>{@code kubeVersion}</td><td>the minimum Kubernetes version, such as {@code 1.30}</td></tr>
      * </table>
      *
-     * @param warnings is told what does not stop a build
+     * @param warnings receives problems that do not fail the build
      * @return the changes since the baseline that break stored objects
-     * @throws IllegalArgumentException with all mistakes in the classes, one a line
+     * @throws IllegalArgumentException listing all errors in the classes, one per line
      */
     public static List<String> run(Map<String, String> settings, Consumer<String> warnings) {
         ClassLoader loader = Generation.class.getClassLoader();
@@ -102,7 +102,9 @@ public final class Generation {
         }
     }
 
-    /** What needs no rights and answers nobody is no operator, but a library of types. */
+    /**
+     * Writes the chart. A project that needs no permissions and has no webhooks is a library of types and gets none.
+     */
     private static void chart(
             Settings given, List<CustomResourceDefinition> definitions, List<Right> rights, WebhookClasses webhooks) {
         if (given.chart() != null && (!rights.isEmpty() || webhooks.any())) {

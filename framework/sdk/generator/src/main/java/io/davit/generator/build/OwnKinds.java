@@ -13,8 +13,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Leaves out classes of kinds that belong to others, such as a certificate of cert-manager that an operator makes: to install their definition
- * would replace the owner's.
+ * Excludes third-party kinds, such as a cert-manager Certificate that an operator creates. Installing their CRD would
+ * overwrite the owner's.
  */
 final class OwnKinds {
 
@@ -35,7 +35,7 @@ final class OwnKinds {
         });
     }
 
-    /** Without those that operators use, but whose group none of them serves. */
+    /** Returns the classes without the kinds that operators use but whose API group none of them reconciles. */
     static List<Class<?>> of(Collection<Class<?>> classes) {
         OwnKinds own = new OwnKinds(classes);
         return classes.stream().filter(type -> !own.isForeign(type)).collect(Collectors.toList());

@@ -17,7 +17,10 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
-/** The rights of an application of which only some operators run, as in a test: what its chart grants, without what the others need. */
+/**
+ * Computes the permissions of an application when only some of its operators run, as in a test: those that its chart
+ * grants, minus those that only the other operators need.
+ */
 public final class RunningRights {
 
     private static final Map<Path, List<Class<?>>> FOUND = new ConcurrentHashMap<>();
@@ -25,9 +28,10 @@ public final class RunningRights {
     private RunningRights() {}
 
     /**
-     * One by one, each with the one reason that it has.
+     * Returns the permissions unmerged, each with a single reason.
      *
-     * @param running operators and reconcilers; what stands beside them in the same folders and JARs may say more with {@code @RbacRule}
+     * @param running the operators and reconcilers; other classes in the same directories and JARs may add permissions
+     *     with {@code @RbacRule}
      */
     public static List<Right> of(Collection<? extends Class<?>> running) {
         Set<Class<?>> classes = new LinkedHashSet<>(running);

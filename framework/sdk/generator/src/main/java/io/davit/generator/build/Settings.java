@@ -12,16 +12,17 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What to read and where to write, given by name so that any build tool can say it.
+ * The generator's inputs and outputs, passed as named strings so that any build tool can supply them.
  *
- * @param classes folders of classes and JARs to search
- * @param libraries further ones, which are searched for operators alone: kinds that none of them serves are not the application's
- * @param definitions where definitions go, one file each
- * @param chart where the Helm chart goes
- * @param additions files of the author's own for the chart, which may replace generated ones
- * @param rights what tests found out about them
- * @param baseline the definitions of the release before
- * @param update whether the baseline is made anew
+ * @param classes class directories and JARs to scan
+ * @param libraries additional ones, scanned only for operators; kinds that none of those reconciles do not belong to
+ *     the application
+ * @param definitions the output directory for CRDs, one file each
+ * @param chart the output directory for the Helm chart
+ * @param additions the project's own chart files, which may replace generated ones
+ * @param rights the file of permissions recorded by tests
+ * @param baseline the CRDs of the previous release
+ * @param update whether to rewrite the baseline
  */
 record Settings(
         List<Path> classes,

@@ -2,7 +2,7 @@ package io.davit.generator.build;
 
 import java.util.stream.Stream;
 
-/** Whether an application serves Spring Boot's health and Prometheus endpoints. */
+/** Detects whether an application serves Spring Boot's health and Prometheus endpoints. */
 final class WebServer {
 
     private static final String ACTUATOR = "org/springframework/boot/actuate/endpoint/web/WebEndpointResponse.class";

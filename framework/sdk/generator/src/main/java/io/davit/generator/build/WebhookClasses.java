@@ -17,17 +17,17 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * What of an application the API server asks.
+ * The admission and conversion webhooks of an application.
  *
- * @param any whether there is anything
- * @param converted the names of definitions whose versions it converts
+ * @param any whether it has any
+ * @param converted the names of the CRDs that have a conversion webhook
  */
 record WebhookClasses(boolean any, Set<String> converted) {
 
     private static final String LIBRARY = "io/davit/webhook/Webhooks.class";
     private static final String ENDPOINT = "io.davit.webhook.review.ReviewEndpoint";
 
-    /** Without the library that answers there is nothing to ask. */
+    /** Finds the webhooks among the classes. There are none unless {@code davit-webhook} is on the class path. */
     static WebhookClasses in(Collection<Class<?>> classes, ClassLoader loader) {
         if (loader.getResource(LIBRARY) == null) {
             return new WebhookClasses(false, Set.of());
@@ -38,7 +38,10 @@ record WebhookClasses(boolean any, Set<String> converted) {
                 !converted.isEmpty() || classes.stream().anyMatch(WebhookClasses::checksOrCompletes), converted);
     }
 
-    /** What would never be asked, though an application relies on it: policies, and checks of who writes or of what was before. */
+    /**
+     * Returns an error for each {@code @Webhook} class and each check that takes an {@code Admission} if {@code
+     * davit-webhook} is missing, because they would never be called.
+     */
     static List<String> mistakes(Collection<Class<?>> classes, ClassLoader loader) {
         return loader.getResource(LIBRARY) == null
                 ? classes.stream().flatMap(WebhookClasses::unasked).toList()

@@ -1,4 +1,4 @@
-/** Generation as a step of a build, from compiled classes to files. */
+/** The build step that generates files from compiled classes. */
 @NullMarked
 package io.davit.generator.build;
 

@@ -1,10 +1,10 @@
 package io.davit.generator.change;
 
 /**
- * A change after which stored objects lose data, are refused, or cannot be reached.
+ * A CRD change that makes stored objects lose data, fail validation, or become inaccessible.
  *
- * @param place such as {@code webpages.example.com v1 spec.host}
- * @param problem what happens
+ * @param place the location, such as {@code webpages.example.com v1 spec.host}
+ * @param problem the effect of the change
  * @param remedy what to do instead
  */
 public record BreakingChange(String place, String problem, String remedy) {

@@ -13,14 +13,16 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Compares definitions with those of the release before. */
+/** Compares CRDs with those of the previous release. */
 public final class BreakingChanges {
 
     private final List<BreakingChange> found = new ArrayList<>();
 
     private BreakingChanges() {}
 
-    /** What breaks when the new definitions replace the old ones in a cluster, in the order of the old ones. */
+    /**
+     * Returns the breaking changes caused by replacing the old CRDs with the new ones, in the order of the old ones.
+     */
     public static List<BreakingChange> between(
             Collection<CustomResourceDefinition> before, Collection<CustomResourceDefinition> after) {
         BreakingChanges changes = new BreakingChanges();

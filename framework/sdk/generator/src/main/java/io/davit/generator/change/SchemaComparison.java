@@ -14,14 +14,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds what a schema no longer accepts or keeps of what another one did. */
+/** Finds values that a new schema rejects or prunes but the old one accepted. */
 final class SchemaComparison {
 
     private static final String RENAME = "add a field with another name, or a version";
     private static final String KEEP = "keep it, or add a version";
     private static final String CORRECT = "correct stored objects before, or add a version";
 
-    /** What each type or format may become without a stored value being refused. */
+    /** The types and formats to which each one can be widened without rejecting stored values. */
     private static final Map<String, Set<String>> WIDER = Map.of(
             "integer", Set.of("number", "int-or-string"),
             "string", Set.of("int-or-string"),
@@ -90,7 +90,7 @@ final class SchemaComparison {
         }
     }
 
-    /** The operator writes the status anew, so that fields may go. */
+    /** Status fields may be removed, because the operator rewrites the status. */
     private static boolean isStatus(String path) {
         return path.startsWith(".status.");
     }
@@ -140,7 +140,7 @@ final class SchemaComparison {
         unique(path, before, after);
     }
 
-    /** Null for the bound of a Java type: the operator could never read a value beyond it. */
+    /** Returns null for a bound implied by the Java type, because the operator could never read a value beyond it. */
     private static @Nullable Double chosen(@Nullable Double bound) {
         return bound == null || TypeLimits.isOfAType(bound) ? null : bound;
     }
@@ -181,7 +181,7 @@ final class SchemaComparison {
         return new BigDecimal(number.toString()).stripTrailingZeros().toPlainString();
     }
 
-    /** An integer without a format came from a generator that names none. */
+    /** An integer without a format comes from a generator that emits no formats. */
     private void format(String path, @Nullable String before, JSONSchemaProps after) {
         String format = after.getFormat();
         boolean unnamed = before == null && "integer".equals(after.getType());

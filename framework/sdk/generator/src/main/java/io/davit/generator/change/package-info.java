@@ -1,4 +1,4 @@
-/** Whether a new definition still accepts, and keeps, what a cluster has stored under the old one. */
+/** Checks that a new CRD still accepts and preserves the objects stored under the old one. */
 @NullMarked
 package io.davit.generator.change;
 

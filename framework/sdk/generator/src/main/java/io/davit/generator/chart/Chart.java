@@ -17,10 +17,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The files of a Helm chart.
+ * Generates the files of a Helm chart.
  *
- * <p>The templates are the same for every application. What differs is in values and in plain files that templates include, so nothing an
- * author writes is ever run as a template.
+ * <p>The templates are the same for every application. Application-specific content goes into values and into plain
+ * files that the templates include, so nothing that an author writes is ever evaluated as a template.
  */
 public final class Chart {
 
@@ -42,7 +42,7 @@ public final class Chart {
 
     private Chart() {}
 
-    /** Texts by their paths in the chart. */
+    /** Returns the file contents by path within the chart. */
     public static SortedMap<String, String> of(
             Application application, Collection<CustomResourceDefinition> definitions, Collection<Right> rights) {
         SortedMap<String, String> files = new TreeMap<>();
@@ -77,7 +77,10 @@ public final class Chart {
         return chart;
     }
 
-    /** Read access only: the classes do not show what the author of a resource can make the operator do with its permissions. */
+    /**
+     * Aggregates read access only, because the classes do not show what a resource's author could make the operator do
+     * with its permissions.
+     */
     private static String aggregated(Collection<CustomResourceDefinition> definitions) {
         List<String> namespaced = definitions.stream()
                 .filter(definition -> "Namespaced".equals(definition.getSpec().getScope()))
@@ -88,7 +91,10 @@ public final class Chart {
                 .formatted(String.join(", ", namespaced));
     }
 
-    /** Helm deletes it neither when the release is uninstalled nor when an upgrade no longer has it: resources would go with it. */
+    /**
+     * Annotates the CRD so that Helm keeps it on uninstall and when an upgrade drops it. Deleting a CRD deletes its
+     * custom resources.
+     */
     private static CustomResourceDefinition kept(CustomResourceDefinition definition) {
         return new CustomResourceDefinitionBuilder(definition)
                 .editMetadata()

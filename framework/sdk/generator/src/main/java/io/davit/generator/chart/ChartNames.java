@@ -4,21 +4,24 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Names and versions as Helm wants them. */
+/** Converts names and versions to the formats that Helm requires. */
 final class ChartNames {
 
     private static final Pattern VERSION = Pattern.compile("(\\d{1,9})(?:\\.(\\d{1,9}))?(?:\\.(\\d{1,9}))?[-.]?(.*)");
 
     private ChartNames() {}
 
-    /** Lower case letters, digits and dashes. */
+    /** Returns a name of lowercase letters, digits and dashes. */
     static String name(String given) {
         String name =
                 given.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-").replaceAll("^-|-$", "");
         return name.isEmpty() ? "operator" : name;
     }
 
-    /** A semantic version: {@code 1.2} becomes {@code 1.2.0}, {@code 1.2.3.Final} {@code 1.2.3-Final}. */
+    /**
+     * Returns a semantic version: {@code 1.2} becomes {@code 1.2.0}, and {@code 1.2.3.Final} becomes {@code
+     * 1.2.3-Final}.
+     */
     static String version(String given) {
         Matcher parts = VERSION.matcher(given);
         if (!parts.matches()) {
@@ -32,7 +35,7 @@ final class ChartNames {
         return digits == null ? 0 : Integer.parseInt(digits);
     }
 
-    /** Dots part identifiers, and those of digits have no leading zeros; without dots there is nothing to break. */
+    /** SemVer forbids leading zeros in dot-separated numeric identifiers, so the suffix is written without dots. */
     private static String suffix(String given) {
         String letters = given.replaceAll("[^0-9A-Za-z]+", "-").replaceAll("^-|-$", "");
         return letters.isEmpty() ? "" : letters.matches("0\\d+") ? "-r" + letters : "-" + letters;

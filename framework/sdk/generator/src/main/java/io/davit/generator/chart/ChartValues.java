@@ -28,7 +28,9 @@ public final class ChartValues {
         add(files, values, schema);
     }
 
-    /** @param schemas a JSON object with the schema of each value by its name */
+    /**
+     * @param schemas a JSON object that maps each value's name to its schema
+     */
     static void add(Map<String, String> files, String values, String schemas) {
         String schema = files.getOrDefault("values.schema.json", "");
         if (!schema.contains(PROPERTIES)) {

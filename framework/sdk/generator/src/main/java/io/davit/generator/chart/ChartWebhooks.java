@@ -9,15 +9,15 @@ import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 
-/** The chart of an application that the API server asks, with what a cluster needs for that. */
+/** Generates the chart of an application with webhooks, including the objects that they need. */
 public final class ChartWebhooks {
 
     private ChartWebhooks() {}
 
     /**
-     * Texts by their paths in the chart.
+     * Returns the file contents by path within the chart.
      *
-     * @param converted the names of definitions whose versions the application converts
+     * @param converted the names of the CRDs that have a conversion webhook
      */
     public static SortedMap<String, String> of(
             Application application,
@@ -37,8 +37,9 @@ public final class ChartWebhooks {
     }
 
     /**
-     * Asks from the first moment: without a webhook, an API server would only rename versions. The template that installs the definition knows the names
-     * of the release, and the operator whom to trust.
+     * Enables webhook conversion from the start, because otherwise the API server would only rewrite {@code
+     * apiVersion}. The template that installs the CRD fills in the Service reference, and the operator injects the CA
+     * bundle.
      */
     private static CustomResourceDefinition asking(CustomResourceDefinition definition) {
         return new CustomResourceDefinitionBuilder(definition)

@@ -7,7 +7,7 @@ import java.util.Collection;
 import java.util.Map;
 
 /**
- * The oldest minor version of Kubernetes 1 on which a chart may be installed.
+ * The minimum Kubernetes 1.x minor version on which a chart may be installed.
  *
  * @see <a href="https://helm.sh/docs/topics/charts/#the-kubeversion-field">The kubeVersion field</a>
  */
@@ -34,7 +34,10 @@ public record KubeVersion(int minor) {
         return new KubeVersion(Integer.parseInt(text.substring(2)));
     }
 
-    /** What the fields of these CRDs need. The API server itself rejects a CEL function that it does not have. */
+    /**
+     * Returns the version that the fields of these CRDs require. Unknown CEL functions are not considered, because the
+     * API server rejects them itself.
+     */
     static KubeVersion of(Collection<CustomResourceDefinition> crds) {
         KubeVersion required = OLDEST;
         JsonNode tree = new ObjectMapper().valueToTree(crds);
@@ -54,7 +57,10 @@ public record KubeVersion(int minor) {
         return other.minor > minor ? other : this;
     }
 
-    /** With {@code -0}, because Helm takes a vendor's suffix, as in {@code v1.30.2-eks-123}, for a pre-release. */
+    /**
+     * Returns the constraint with {@code -0}, because Helm treats a vendor suffix, as in {@code v1.30.2-eks-123}, as a
+     * pre-release.
+     */
     String constraint() {
         return ">=1." + minor + ".0-0";
     }

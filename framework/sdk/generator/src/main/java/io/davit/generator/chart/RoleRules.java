@@ -7,7 +7,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** The rules of a role as text, each with a comment that says what needs it. */
+/** Renders the rules of a role as YAML, each with a comment that says what needs it. */
 final class RoleRules {
 
     private RoleRules() {}

@@ -1,4 +1,4 @@
-/** A Helm chart that installs an operator. */
+/** Generates the Helm chart that installs an operator. */
 @NullMarked
 package io.davit.generator.chart;
 

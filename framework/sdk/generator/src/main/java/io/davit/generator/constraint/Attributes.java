@@ -8,9 +8,10 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * An annotation as data. Constraints are read by name, so that applications without Jakarta Validation need not have it.
+ * The attributes of an annotation. Constraints are matched by name, so that Jakarta Validation remains an optional
+ * dependency.
  *
- * @param type the annotation's class
+ * @param type the annotation type
  */
 record Attributes(Class<? extends Annotation> type, Map<String, Object> values) {
 

@@ -7,16 +7,21 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What the constraints of Jakarta Validation and of fabric8 ask, by their simple names, which mean the same in both.
+ * Maps the built-in constraints of Jakarta Validation and fabric8 to schema limits by simple name, which means the same
+ * in both.
  *
- * <p>A limit is never stricter than its constraint. Constraints that depend on more than the value, such as {@code @Future}, have none.
+ * <p>A limit is never stricter than its constraint. Constraints that depend on more than the value, such as {@code
+ * @Future}, have no limit.
  *
- * @see <a href="https://jakarta.ee/specifications/bean-validation/3.1/jakarta-validation-spec-3.1#builtinconstraints">Jakarta
+ * @see <a
+ *     href="https://jakarta.ee/specifications/bean-validation/3.1/jakarta-validation-spec-3.1#builtinconstraints">Jakarta
  *     Validation, built-in constraints</a>
  */
 final class BuiltInConstraints {
 
-    /** What every address has; implementations differ in the rest. They accept an empty text. */
+    /**
+     * The syntax that all validators require of an address; they differ in the details. They accept an empty string.
+     */
     private static final String EMAIL = "^$|^.+@[^@\\s]+$";
 
     private static final long ENDLESS = Long.MAX_VALUE;
@@ -44,7 +49,7 @@ final class BuiltInConstraints {
         };
     }
 
-    /** Jakarta's endless size is that of an integer. */
+    /** Jakarta Validation uses {@code Integer.MAX_VALUE} for an unbounded size. */
     private static long max(long given) {
         return given >= Integer.MAX_VALUE ? ENDLESS : given;
     }

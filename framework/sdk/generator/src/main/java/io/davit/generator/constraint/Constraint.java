@@ -3,8 +3,8 @@ package io.davit.generator.constraint;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A limit, and what to tell whoever exceeds it.
+ * A limit and its violation message.
  *
- * @param message null for what the server says by itself
+ * @param message null for the API server's default message
  */
 record Constraint(Limit limit, @Nullable String message) {}

@@ -10,13 +10,13 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the constraints among annotations, composed ones in parts. */
+/** Extracts constraints from annotations, expanding composed constraints. */
 final class ConstraintReader {
 
     private static final Set<String> LIBRARIES = Set.of("jakarta.validation.", "javax.validation.");
     private static final String FABRIC8 = "io.fabric8.generator.annotation.";
 
-    /** Most annotations are for others, and reading them takes time. */
+    /** Caches which annotation types are constraints, because most are not and inspecting them is slow. */
     private static final ClassValue<Boolean> RELEVANT = new ClassValue<>() {
         @Override
         protected Boolean computeValue(Class<?> type) {
@@ -30,7 +30,7 @@ final class ConstraintReader {
 
     private ConstraintReader() {}
 
-    /** In the order of their names: whoever has collected the annotations may have mixed them. */
+    /** Returns the constraints sorted by name, because the order of the annotations is not deterministic. */
     static List<Constraint> read(Iterable<? extends Annotation> annotations) {
         return StreamSupport.stream(annotations.spliterator(), false)
                 .filter(each -> RELEVANT.get(each.annotationType()))
@@ -68,14 +68,14 @@ final class ConstraintReader {
         return LIBRARIES.stream().anyMatch(library -> type.getName().equals(library + name));
     }
 
-    /** Constraints of other groups than the default one are not always checked. */
+    /** Returns whether the constraint is in the default validation group. Other groups are not always validated. */
     private static boolean isForEverybody(Attributes constraint) {
         return !(constraint.values().get("groups") instanceof Class<?>[] groups)
                 || groups.length == 0
                 || Arrays.stream(groups).anyMatch(group -> isOf(group, "groups.Default"));
     }
 
-    /** The constraints that stand on a constraint, with the attributes that it overrides. */
+    /** Returns the composing constraints of a constraint, with its attribute overrides applied. */
     private static Stream<Constraint> parts(Attributes whole) {
         return Arrays.stream(whole.type().getAnnotations())
                 .map(Attributes::of)
@@ -95,7 +95,7 @@ final class ConstraintReader {
         return result;
     }
 
-    /** The attribute of a part that one of the whole overrides. */
+    /** Returns the attribute of a composing constraint that this attribute overrides. */
     private static @Nullable String overrides(Method attribute, Class<?> part) {
         return Arrays.stream(attribute.getAnnotations())
                 .filter(each -> isOf(each.annotationType(), "OverridesAttribute"))

@@ -6,10 +6,10 @@ import java.math.BigDecimal;
 import java.util.List;
 
 /**
- * The constraints of a field or of elements.
+ * The constraints on a field or on container elements.
  *
- * <p>They become keywords of the schema, which every tool understands. One with a message of its own becomes a CEL rule instead, since only
- * rules have messages.
+ * <p>They become OpenAPI schema keywords, which every tool understands. A constraint with a custom message becomes a
+ * CEL rule instead, because only rules have messages.
  */
 public final class Constraints {
 
@@ -19,17 +19,17 @@ public final class Constraints {
         this.all = all;
     }
 
-    /** Those among the annotations, whichever else there are. */
+    /** Returns the constraints among the annotations, ignoring other annotations. */
     public static Constraints of(Iterable<? extends Annotation> annotations) {
         return new Constraints(ConstraintReader.read(annotations));
     }
 
-    /** Whether null is no value. */
+    /** Returns whether the constraints reject null. */
     public boolean needValue() {
         return all.stream().anyMatch(each -> each.limit() instanceof Limit.Present);
     }
 
-    /** Whether the value that Java gives a primitive field without one is refused. */
+    /** Returns whether the constraints reject the default value of a primitive field. */
     public boolean refuseZero() {
         return all.stream().anyMatch(each -> switch (each.limit()) {
             case Limit.AtLeast(BigDecimal value, boolean inclusive) ->
@@ -45,10 +45,10 @@ public final class Constraints {
     }
 
     /**
-     * Writes them into the schema of the value.
+     * Adds the constraints to the value's schema.
      *
-     * @param rules whether rules are affordable there: the API server counts how often each can run
-     * @return what the server will not check, each with the reason
+     * @param rules whether CEL rules fit the API server's cost budget at this location
+     * @return the reason for each constraint that the API server cannot enforce
      */
     public List<String> applyTo(JSONSchemaProps schema, boolean rules) {
         return all.stream()

@@ -6,9 +6,9 @@ import java.math.RoundingMode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a number's range begins or ends. For integers the edge is one, and belongs to the range.
+ * A lower or upper bound of a number. For integers the bound is an inclusive integer.
  *
- * @param exclusive whether the value itself is outside
+ * @param exclusive whether the value itself is out of range
  */
 record Edge(BigDecimal value, boolean exclusive, boolean integer) {
 
@@ -48,7 +48,7 @@ record Edge(BigDecimal value, boolean exclusive, boolean integer) {
         return present == null || by > 0 || (by == 0 && exclusive);
     }
 
-    /** As CEL writes it, which tells doubles from integers by their point. */
+    /** Returns the bound as a CEL literal, in which a double needs a decimal point. */
     String literal() {
         String plain = value.stripTrailingZeros().toPlainString();
         return integer || plain.contains(".") ? plain : plain + ".0";

@@ -11,24 +11,26 @@ import java.util.Optional;
 import java.util.function.BinaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** Writes limits into a schema. Several on one value all hold, so the narrowest wins. */
+/** Writes limits into a schema. If several apply to one value, the strictest wins. */
 final class Keywords {
 
-    /** A rule with a longer expression could cost more than the API server allows. */
+    /** A rule with a longer regular expression could exceed the API server's cost limit. */
     private static final int LONGEST_IN_RULE = 100;
 
     private final JSONSchemaProps schema;
     private final String type;
     private final boolean rules;
 
-    /** @param rules whether a message may become a rule */
+    /**
+     * @param rules whether a constraint with a message may become a CEL rule
+     */
     Keywords(JSONSchemaProps schema, boolean rules) {
         this.schema = schema;
         this.type = Objects.requireNonNullElse(schema.getType(), "");
         this.rules = rules;
     }
 
-    /** Says why the server will not check the constraint, if so. */
+    /** Adds the constraint, or returns the reason why the API server cannot enforce it. */
     Optional<String> add(Constraint constraint) {
         String message = rules ? constraint.message() : null;
         return switch (constraint.limit()) {

@@ -2,13 +2,13 @@ package io.davit.generator.constraint;
 
 import java.math.BigDecimal;
 
-/** One thing that a constraint asks of a value. */
+/** A single requirement that a constraint places on a value. */
 sealed interface Limit {
 
-    /** The value must be there. */
+    /** The value is required. */
     record Present() implements Limit {}
 
-    /** The length of a text, or the number of elements or entries. */
+    /** The length of a string, or the number of elements or entries. */
     record Size(long min, long max) implements Limit {}
 
     record AtLeast(BigDecimal value, boolean inclusive) implements Limit {}
@@ -17,9 +17,13 @@ sealed interface Limit {
 
     record Equal(boolean value) implements Limit {}
 
-    /** @param expression in the server's syntax, RE2; it may match a part of the text */
+    /**
+     * @param expression an unanchored regular expression in RE2 syntax
+     */
     record Matches(String expression) implements Limit {}
 
-    /** @param why the server cannot check it */
+    /**
+     * @param why the reason why the API server cannot enforce it
+     */
     record Unchecked(String why) implements Limit {}
 }

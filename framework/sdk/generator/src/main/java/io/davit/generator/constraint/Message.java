@@ -5,18 +5,21 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** What a constraint tells whoever breaks it. */
+/** Resolves the violation message of a constraint. */
 final class Message {
 
     private static final Pattern PARAMETER = Pattern.compile("\\$?\\{([^{}]*)}");
 
-    /** For constraints whose expression would tell nobody what is wrong. */
+    /** Default messages for constraints whose regular expression would not explain the problem. */
     private static final Map<String, String> USUAL =
             Map.of("NotBlank", "must not be blank", "Email", "must be an e-mail address");
 
     private Message() {}
 
-    /** The author's text, such as {@code at most {max} ports} with the number filled in; null for what the server says by itself. */
+    /**
+     * Returns the interpolated custom message, such as {@code at most {max} ports}, or null for the API server's
+     * default message.
+     */
     static @Nullable String of(Attributes constraint) {
         String own = own(constraint);
         return own == null ? USUAL.get(constraint.type().getSimpleName()) : own;

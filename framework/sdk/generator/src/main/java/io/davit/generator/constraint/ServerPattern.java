@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Regular expressions of Java in the syntax of the API server, which is RE2 and searches instead of matching the whole.
+ * Translates Java regular expressions to those of the API server, which use RE2 syntax and are unanchored.
  *
  * @see <a href="https://github.com/google/re2/wiki/Syntax">RE2's syntax</a>
  */
@@ -28,7 +28,7 @@ final class ServerPattern {
         this.source = source;
     }
 
-    /** The limit that a whole text matches the expression. */
+    /** Returns the limit that requires the entire string to match the expression. */
     static Limit whole(String expression, Set<String> flags) {
         StringBuilder letters = new StringBuilder();
         for (String flag : flags) {

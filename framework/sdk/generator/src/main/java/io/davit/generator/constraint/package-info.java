@@ -1,4 +1,4 @@
-/** Constraints of Jakarta Validation and of fabric8, as a schema says them. */
+/** Translates Jakarta Validation and fabric8 constraints to CRD schema validations. */
 @NullMarked
 package io.davit.generator.constraint;
 

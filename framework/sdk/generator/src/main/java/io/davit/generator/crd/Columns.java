@@ -13,7 +13,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** What {@code kubectl get} shows: {@code Ready}, the author's columns sorted by path, and {@code Age}. */
+/**
+ * Builds the printer columns for {@code kubectl get}: {@code Ready}, the declared columns sorted by path, and {@code
+ * Age}.
+ */
 final class Columns {
 
     private static final Set<String> TYPES = Set.of("string", "integer", "number", "boolean");

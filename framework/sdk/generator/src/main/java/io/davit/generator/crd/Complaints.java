@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Where what is wrong with classes is told.
+ * Collects errors and warnings about the classes.
  *
- * @param mistakes what makes a definition impossible
- * @param warnings is told what a server will not check
+ * @param mistakes errors that prevent generating a CRD
+ * @param warnings receives what the API server cannot validate
  */
 @SuppressWarnings("AnnotateFormatMethod")
 record Complaints(List<String> mistakes, Consumer<String> warnings) {

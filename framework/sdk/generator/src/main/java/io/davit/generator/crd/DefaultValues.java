@@ -11,7 +11,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Defaults as authors write them: a text as it is, everything else in YAML. */
+/** Parses declared default values: strings literally, everything else as YAML. */
 final class DefaultValues {
 
     private final Complaints complaints;
@@ -36,13 +36,13 @@ final class DefaultValues {
         return schema.getEnum().stream().map(JsonNode::asText).collect(Collectors.joining(", "));
     }
 
-    /** A missing node, which is of no type, if it is no YAML. */
+    /** Returns a missing node, which matches no type, if the value is not valid YAML. */
     private JsonNode parse(String written) {
         try {
             if (yaml == null) {
                 yaml = new KubernetesSerialization(new ObjectMapper(), false);
             }
-            // The start of a document says that it is YAML where it could be JSON.
+            // The document marker forces YAML parsing of input that looks like JSON.
             return yaml.unmarshal("---\n" + written, JsonNode.class);
         } catch (RuntimeException e) {
             return MissingNode.getInstance();

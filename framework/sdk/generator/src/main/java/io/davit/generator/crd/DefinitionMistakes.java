@@ -2,7 +2,7 @@ package io.davit.generator.crd;
 
 import java.util.List;
 
-/** Classes that cannot become definitions as they are written. Each mistake names the field and the remedy. */
+/** Thrown if CRDs cannot be generated from the classes. Each error names the field and the fix. */
 public final class DefinitionMistakes extends IllegalArgumentException {
 
     private static final long serialVersionUID = 1;

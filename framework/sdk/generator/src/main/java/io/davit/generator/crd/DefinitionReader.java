@@ -19,7 +19,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Makes one definition of all classes that are versions of one kind. */
+/** Builds one CRD from the classes that are versions of the same kind. */
 final class DefinitionReader {
 
     private final List<String> mistakes = new ArrayList<>();

@@ -5,26 +5,26 @@ import java.util.Collection;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** The custom resource definitions of an application's classes. */
+/** Generates CustomResourceDefinitions from an application's classes. */
 public final class Definitions {
 
     private Definitions() {}
 
     /**
-     * One definition for each kind, sorted by name. Classes with the same group and kind are its versions.
+     * Returns one CRD per kind, sorted by name. Classes with the same group and kind are its versions.
      *
-     * @param classes custom resources, and beans that tell of some: operators, reconcilers of java-operator-sdk, conversions. Others are
-     *     ignored, so an application may give all its beans
-     * @throws DefinitionMistakes with all mistakes at once
+     * @param classes custom resources, and beans that refer to them: operators, java-operator-sdk reconcilers and
+     *     conversions. Other classes are ignored, so an application may pass all of its beans
+     * @throws DefinitionMistakes listing all errors
      */
     public static List<CustomResourceDefinition> of(Collection<? extends Class<?>> classes) {
         return of(classes, warning -> {});
     }
 
     /**
-     * The same.
+     * Like {@link #of(Collection)}, and also reports warnings.
      *
-     * @param warnings is told what a server will not check though the classes ask for it
+     * @param warnings receives declared constraints that the API server cannot enforce
      */
     public static List<CustomResourceDefinition> of(Collection<? extends Class<?>> classes, Consumer<String> warnings) {
         return new DefinitionReader(warnings).read(KindClasses.in(classes));

@@ -22,7 +22,10 @@ import io.fabric8.kubernetes.internal.KubernetesDeserializer;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Checks that Jackson can read what the schema, which follows its serializers, accepts. The status is exempt: its values come from the class. */
+/**
+ * Checks that Jackson can deserialize every value that the schema accepts, since the schema is derived from the
+ * serializers. The status is exempt because its values come from the class.
+ */
 final class Deserialization {
 
     private final DeserializationConfig config;
@@ -35,7 +38,7 @@ final class Deserialization {
         this.complaints = complaints;
     }
 
-    /** Rejects a class that Jackson cannot create. */
+    /** Rejects a class that Jackson cannot instantiate. */
     void checkCreation(JavaType type, Place place) {
         if (!place.isInput() || type.isEnumType() || type.isPrimitive() || isJdkValue(type.getRawClass())) {
             return;
@@ -85,7 +88,7 @@ final class Deserialization {
         }
     }
 
-    /** The type of the values of unknown fields, if the class takes them with {@code @JsonAnySetter}. */
+    /** Returns the value type of unknown fields if the class accepts them with {@code @JsonAnySetter}. */
     Optional<JavaType> anySetter(JavaType type) {
         try {
             AnnotatedMember setter = config.introspect(type).findAnySetterAccessor();
@@ -139,7 +142,7 @@ final class Deserialization {
                 && isConstrained(schema.getAdditionalProperties().getSchema());
     }
 
-    /** Jackson has deserializers of its own for these. */
+    /** Jackson has built-in deserializers for these types. */
     private static boolean isJdkValue(Class<?> type) {
         return type.getName().startsWith("java.") && !type.isInterface();
     }

@@ -8,7 +8,7 @@ import java.util.Arrays;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Leaves out the constants of an enum that are for the program alone. */
+/** Omits the enum constants that are excluded from JSON. */
 final class EnumValues {
 
     private EnumValues() {}

@@ -23,10 +23,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Describes the fields of objects, with all that their annotations say. */
+/** Builds the schemas of an object's fields from their types and annotations. */
 final class FieldReader {
 
-    /** Every resource has them; the server knows their schemas. */
+    /** Every resource has these fields, and the API server knows their schemas. */
     private static final Set<String> OF_ALL = Set.of("apiVersion", "kind", "metadata");
 
     private final SchemaReader schemas;
@@ -41,7 +41,7 @@ final class FieldReader {
         this.defaults = new DefaultValues(complaints);
     }
 
-    /** Fills the schema of an object with the fields that the visitor is told of. */
+    /** Returns a visitor that adds each visited field to the object's schema. */
     JsonObjectFormatVisitor into(JSONSchemaProps object, JavaType owner, Place place) {
         Map<String, JSONSchemaProps> properties = new TreeMap<>();
         Set<String> required = new TreeSet<>();
@@ -135,7 +135,7 @@ final class FieldReader {
                 several == null ? Stream.empty() : Stream.of(several.value()));
     }
 
-    /** Writes the constraints among the annotations into the schema of a field or of elements. */
+    /** Adds the constraint annotations to the schema of a field or of container elements. */
     void constrain(JSONSchemaProps schema, Iterable<Annotation> annotations, Place place) {
         Constraints.of(annotations)
                 .applyTo(schema, !place.isRepeated())

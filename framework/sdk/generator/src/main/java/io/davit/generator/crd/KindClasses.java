@@ -13,12 +13,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Finds the custom resources that classes are, or that beans of these classes serve. */
+/** Finds the custom resource classes among the given classes and those that these beans reconcile or convert. */
 final class KindClasses {
 
     private KindClasses() {}
 
-    /** In an order that does not depend on the order of the classes. */
+    /** Returns the classes in an order that is independent of the input order. */
     static List<Class<?>> in(Collection<? extends Class<?>> classes) {
         return classes.stream()
                 .flatMap(KindClasses::kinds)

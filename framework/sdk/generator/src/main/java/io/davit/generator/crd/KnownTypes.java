@@ -34,10 +34,10 @@ import java.util.TimeZone;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
-/** Types whose form in JSON their classes do not tell. */
+/** Schemas of types whose JSON form cannot be derived from their class. */
 final class KnownTypes {
 
-    /** As the API server reads quantities. */
+    /** The API server's pattern for quantities. */
     private static final String QUANTITY =
             "^(\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))))?$";
 
@@ -67,7 +67,7 @@ final class KnownTypes {
             Map.entry(RawExtension.class, Schemas::resource),
             Map.entry(GenericKubernetesResource.class, Schemas::resource));
 
-    /** The trees of Jackson 2 and 3, by name: an application need not have the latter. */
+    /** The tree node types of Jackson 2 and 3, by name because Jackson 3 is optional. */
     private static final Map<String, Supplier<JSONSchemaProps>> TREES = Map.of(
             "com.fasterxml.jackson.databind.JsonNode", Schemas::any,
             "com.fasterxml.jackson.databind.node.ObjectNode", KnownTypes::anyObject,
@@ -76,7 +76,7 @@ final class KnownTypes {
             "tools.jackson.databind.node.ObjectNode", KnownTypes::anyObject,
             "tools.jackson.databind.node.ArrayNode", () -> Schemas.array(Schemas.any()));
 
-    /** Strings of which only the JVM can tell whether they are valid. */
+    /** Types that are serialized as strings which only the JVM can validate. */
     private static final Set<Class<?>> PARSED = Set.of(
             URI.class,
             URL.class,

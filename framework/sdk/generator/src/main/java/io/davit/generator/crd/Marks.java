@@ -8,7 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** The fields of a version, by their paths: what columns, scale and selectable fields are found in. */
+/** Indexes the fields of a version by path, to look up printer columns, scale paths and selectable fields. */
 final class Marks {
 
     private record Field(BeanProperty property, JSONSchemaProps schema) {}
@@ -19,7 +19,7 @@ final class Marks {
         fields.put(path, new Field(property, schema));
     }
 
-    /** The first field that has the annotation. */
+    /** Returns the path of the first field that has the annotation. */
     Optional<String> path(Class<? extends Annotation> annotation) {
         return fields.entrySet().stream()
                 .filter(field -> field.getValue().property().getAnnotation(annotation) != null)
@@ -27,7 +27,7 @@ final class Marks {
                 .min(Comparator.naturalOrder());
     }
 
-    /** All fields that have the annotation, sorted by path. */
+    /** Returns all fields that have the annotation, sorted by path. */
     <A extends Annotation> Map<String, A> all(Class<A> annotation) {
         Map<String, A> found = new java.util.TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         fields.forEach((path, field) -> {

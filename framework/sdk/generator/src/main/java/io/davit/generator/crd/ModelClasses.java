@@ -13,10 +13,10 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Describes fabric8's classes of Kubernetes' own types, such as a pod template.
+ * Builds the schemas of fabric8's model classes for built-in Kubernetes types, such as a pod template.
  *
- * <p>All are generated after one pattern, so that their fields alone tell their form. To ask Jackson would load the builders of hundreds of
- * classes, which takes longer than all the rest.
+ * <p>These classes are all generated from one pattern, so their fields determine their JSON form. Jackson introspection
+ * would load the builders of hundreds of classes and dominate the generation time.
  */
 final class ModelClasses {
 
@@ -56,7 +56,7 @@ final class ModelClasses {
             }
         }
         if (type == ObjectMeta.class) {
-            // Go writes it as null in templates, and many a manifest has it so.
+            // Go serializes it as null in templates, and many manifests contain that.
             fields.getOrDefault("creationTimestamp", Schemas.string()).setNullable(true);
         }
         return fields;

@@ -4,13 +4,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Where a type is in a resource.
+ * The location of a type within a resource's schema.
  *
- * @param kind the resource's class
+ * @param kind the resource class
  * @param path such as {@code .spec.parts[*].name}; empty for the resource itself
- * @param around the classes whose fields lead there
- * @param swaps what is swapped there
- * @param marks collects the fields that are found
+ * @param around the enclosing classes
+ * @param swaps the schema swaps in effect
+ * @param marks collects the visited fields
  */
 record Place(Class<?> kind, String path, List<Class<?>> around, Swaps swaps, Marks marks) {
 
@@ -22,17 +22,17 @@ record Place(Class<?> kind, String path, List<Class<?>> around, Swaps swaps, Mar
         return path.isEmpty();
     }
 
-    /** Whether users write the value, and the operator reads it. */
+    /** Returns whether users write the value and the operator reads it. */
     boolean isInput() {
         return !isRoot() && !path.equals(".status") && !path.startsWith(".status.");
     }
 
-    /** The field's own name. */
+    /** Returns the last segment of the path. */
     String name() {
         return path.substring(path.lastIndexOf('.') + 1).replace("[*]", "");
     }
 
-    /** Whether there may be several such values in one resource. */
+    /** Returns whether the value can occur more than once in a resource. */
     boolean isRepeated() {
         return path.contains("[");
     }
@@ -51,12 +51,12 @@ record Place(Class<?> kind, String path, List<Class<?>> around, Swaps swaps, Mar
         return new Place(kind, path + "[*]", around, swaps, marks);
     }
 
-    /** Past a field that is swapped deeper inside: until then its type may contain itself. */
+    /** Steps through a field that is swapped at a greater depth. Until that depth, its type may be recursive. */
     Place past(Class<?> type, String name) {
         return new Place(kind, path, List.of(), swaps.after(type, name), marks);
     }
 
-    /** For messages: {@code WebPage.spec.html}. */
+    /** Returns the path for messages, such as {@code WebPage.spec.html}. */
     @Override
     public String toString() {
         return kind.getSimpleName() + path;

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The author's own CEL rules. */
+/** Reads the CEL validation rules that a class declares. */
 final class Rules {
 
     private Rules() {}

@@ -24,7 +24,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Describes types in the form in which Jackson writes them. */
+/** Builds schemas that match how Jackson serializes each type. */
 final class SchemaReader {
 
     private final ObjectMapper json = new ObjectMapper();
@@ -42,7 +42,7 @@ final class SchemaReader {
         this.fields = new FieldReader(this, deserialization, complaints);
     }
 
-    /** The schema of a type and, in its lists and maps, of the constraints on their elements. */
+    /** Returns the schema of a type, including the constraints on the elements of its lists and maps. */
     JSONSchemaProps read(Written written, Place place) {
         JavaType type = written.type();
         Optional<JSONSchemaProps> known = KnownTypes.schema(written.raw());
@@ -76,7 +76,7 @@ final class SchemaReader {
         return schema;
     }
 
-    /** A schema cannot restrict the keys of a map, other than by naming each or by a rule. */
+    /** A schema can restrict map keys only by listing them or with a CEL rule. */
     private JSONSchemaProps map(Written written, Place place) {
         JSONSchemaProps values = element(written.content(), place.elements());
         JSONSchemaProps schema = Schemas.map(values);
@@ -127,7 +127,7 @@ final class SchemaReader {
         return subtypes.schema(type, place).orElseGet(() -> bean(type, place));
     }
 
-    /** The schema of this class itself, whatever subtypes it has. */
+    /** Returns the schema of the class itself, ignoring its subtypes. */
     JSONSchemaProps bean(JavaType type, Place place) {
         deserialization.checkCreation(type, place);
         Form form = new Form(place);
@@ -140,7 +140,7 @@ final class SchemaReader {
         return form.schema();
     }
 
-    /** Is told by Jackson's serializers what they write. */
+    /** The visitor to which Jackson's serializers describe their output. */
     private final class Form extends JsonFormatVisitorWrapper.Base {
 
         private final Place place;
@@ -163,7 +163,7 @@ final class SchemaReader {
             return visitor;
         }
 
-        /** What was visited, with the fields that a {@code @JsonAnySetter} takes. */
+        /** Returns the visited schema, including the fields that a {@code @JsonAnySetter} accepts. */
         JSONSchemaProps schema() {
             if (otherFields == null || place.isRoot()) {
                 return made;

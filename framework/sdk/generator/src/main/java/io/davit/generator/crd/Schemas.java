@@ -8,7 +8,7 @@ import io.fabric8.kubernetes.api.model.apiextensions.v1.JSONSchemaPropsOrBool;
 import java.util.Collection;
 import java.util.List;
 
-/** New schemas of the few forms that there are. */
+/** Factory methods for basic schemas. */
 final class Schemas {
 
     private Schemas() {}
@@ -59,14 +59,14 @@ final class Schemas {
         return schema;
     }
 
-    /** Any JSON, kept as it is. */
+    /** Any JSON value, with unknown fields preserved. */
     static JSONSchemaProps any() {
         JSONSchemaProps schema = new JSONSchemaProps();
         schema.setXKubernetesPreserveUnknownFields(true);
         return schema;
     }
 
-    /** An object of Kubernetes of any kind. */
+    /** An embedded Kubernetes object of any kind. */
     static JSONSchemaProps resource() {
         JSONSchemaProps schema = object();
         schema.setXKubernetesEmbeddedResource(true);
@@ -74,7 +74,7 @@ final class Schemas {
         return schema;
     }
 
-    /** An integer or a text. */
+    /** An integer or a string. */
     static JSONSchemaProps intOrString() {
         JSONSchemaProps schema = new JSONSchemaProps();
         schema.setXKubernetesIntOrString(true);

@@ -6,7 +6,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The fields that {@code kubectl get --field-selector} knows beside name and namespace. */
+/** Builds the fields that {@code kubectl get --field-selector} supports in addition to name and namespace. */
 final class SelectableFields {
 
     private SelectableFields() {}

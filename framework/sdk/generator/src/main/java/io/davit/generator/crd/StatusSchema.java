@@ -10,8 +10,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * What every status has, whether its class says so or not: {@code observedGeneration} and {@code conditions}, as {@code metav1.Condition}
- * describes them.
+ * Adds the fields that every status has, whether or not its class declares them: {@code observedGeneration}, and {@code
+ * conditions} with the schema of {@code metav1.Condition}.
  */
 final class StatusSchema {
 
@@ -26,7 +26,7 @@ final class StatusSchema {
         status.setType("object");
     }
 
-    /** The author's own type of condition may have further fields. */
+    /** A custom condition type may have additional fields. */
     private static JSONSchemaProps conditions(@org.jspecify.annotations.Nullable JSONSchemaProps own) {
         JSONSchemaProps condition = condition();
         if (own != null && own.getItems() != null && own.getItems().getSchema() != null) {

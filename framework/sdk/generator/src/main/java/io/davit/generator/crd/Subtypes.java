@@ -16,7 +16,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Describes polymorphic types: those with {@link JsonTypeInfo}. */
+/** Builds the schemas of polymorphic types, which are annotated with {@link JsonTypeInfo}. */
 final class Subtypes {
 
     private final SchemaReader schemas;
@@ -29,7 +29,7 @@ final class Subtypes {
         this.complaints = complaints;
     }
 
-    /** Empty if the type is not polymorphic. */
+    /** Returns the schema, or empty if the type is not polymorphic. */
     Optional<JSONSchemaProps> schema(JavaType type, Place place) {
         AnnotatedClass base = config.introspectClassAnnotations(type).getClassInfo();
         JsonTypeInfo info = base.getAnnotation(JsonTypeInfo.class);
@@ -74,7 +74,7 @@ final class Subtypes {
                 : schemas.bean(config.constructSpecializedType(base, subtype), place.inside(base.getRawClass()));
     }
 
-    /** The concrete subtypes, each with the names that select it. */
+    /** Returns the concrete subtypes, each with the names that select it. */
     private Map<Class<?>, Set<String>> names(AnnotatedClass base, JsonTypeInfo info) {
         Map<Class<?>, Set<String>> names = new TreeMap<>(Comparator.comparing(Class::getName));
         for (NamedType each : config.getSubtypeResolver().collectAndResolveSubtypesByTypeId(config, base)) {
@@ -95,7 +95,7 @@ final class Subtypes {
                 : subtype.getName().substring(subtype.getName().lastIndexOf('.') + 1);
     }
 
-    /** Exactly one field, which is named after the subtype, as in a pod's volumes. */
+    /** Requires exactly one field, named after the subtype, as in a pod's volumes. */
     private static JSONSchemaProps wrapper(List<Union.Variant> variants) {
         Map<String, JSONSchemaProps> fields = new TreeMap<>();
         variants.forEach(variant -> variant.names().forEach(name -> fields.put(name, variant.schema())));

@@ -6,9 +6,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Which fields have another type in the schema than in the class, by {@link SchemaSwap}. Types that contain themselves need it.
+ * The fields whose type in the schema is replaced by {@link SchemaSwap}, which recursive types require.
  *
- * @param open the swaps of the classes around, with how often the field is still to be followed before it is swapped
+ * @param open the swaps of the enclosing classes, each with the remaining depth before it applies
  */
 record Swaps(Map<Field, Swap> open) {
 
@@ -18,7 +18,7 @@ record Swaps(Map<Field, Swap> open) {
 
     static final Swaps NONE = new Swaps(Map.of());
 
-    /** With those that a class adds for what is inside it. */
+    /** Returns these swaps plus those that a class declares for its content. */
     Swaps within(Class<?> type) {
         Map<Field, Swap> all = new HashMap<>(open);
         for (Class<?> at = type; at != null && at != Object.class; at = at.getSuperclass()) {
@@ -34,7 +34,7 @@ record Swaps(Map<Field, Swap> open) {
         return Optional.ofNullable(open.get(new Field(type, name)));
     }
 
-    /** After one more step through the field. */
+    /** Returns the swaps after descending through the field once more. */
     Swaps after(Class<?> type, String name) {
         Map<Field, Swap> next = new HashMap<>(open);
         next.computeIfPresent(new Field(type, name), (field, swap) -> new Swap(swap.target(), swap.depth() - 1));

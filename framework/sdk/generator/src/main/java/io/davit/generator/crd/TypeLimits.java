@@ -15,9 +15,10 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * The ranges and patterns that keep out values which a Java type cannot hold.
+ * Ranges and patterns that reject values which a Java type cannot represent.
  *
- * <p>A format alone does not: Kubernetes 1.34 does not check {@code int32}, and {@code duration} accepts any string that has a number with a unit in it.
+ * <p>A format is not enough: Kubernetes 1.34 does not validate {@code int32}, and {@code duration} accepts any string
+ * that contains a number with a unit.
  */
 public final class TypeLimits {
 
@@ -26,7 +27,9 @@ public final class TypeLimits {
     private static final String WORD_UNIT =
             "(ns|us|µs|ms|s|m|h|hr|d|w|wk|(nano|micro|milli)(second)?s?|(sec|second|min|minute|hour|day|week)s?)";
 
-    /** As in Go ({@code 1h30m}), with days, weeks and words ({@code 2 days}), or as in ISO 8601 ({@code PT1H30M}). */
+    /**
+     * Go syntax ({@code 1h30m}), extended with days, weeks and words ({@code 2 days}), or ISO 8601 ({@code PT1H30M}).
+     */
     static final String DURATION = "^(0|[-+]?((N(\\.[0-9]{0,9})?|\\.[0-9]{1,9})%s){1,8}|(N ?%s ?){1,8}"
                     .replace("N", COUNT)
                     .formatted(GO_UNIT, WORD_UNIT)
@@ -75,12 +78,15 @@ public final class TypeLimits {
 
     private TypeLimits() {}
 
-    /** Whether the pattern only says what a Java type can hold. Adding it rejects no value that an operator could read. */
+    /**
+     * Returns whether the pattern is implied by a Java type. Adding such a pattern rejects no value that an operator
+     * could read.
+     */
     public static boolean isOfAType(String pattern) {
         return PATTERNS.containsValue(pattern);
     }
 
-    /** The same for a minimum or maximum. */
+    /** Returns whether the minimum or maximum is implied by a Java type. */
     public static boolean isOfAType(double bound) {
         return bound == INT.minimum() || bound == INT.maximum() || Math.abs(bound) == FLOAT.maximum();
     }
@@ -89,7 +95,7 @@ public final class TypeLimits {
         return Optional.ofNullable(PATTERNS.get(type));
     }
 
-    /** Gives the schema the range of a number type, if that is narrower than the API server's own 64 bits. */
+    /** Sets the range of a numeric type on the schema if it is narrower than the API server's 64 bits. */
     static JSONSchemaProps withRangeOf(Class<?> type, JSONSchemaProps schema) {
         Range range = RANGES.get(type);
         if (range != null) {

@@ -76,7 +76,7 @@ record Union(List<Variant> variants, @Nullable String discriminator, Place place
         return union;
     }
 
-    /** A field that several subtypes have keeps here what they have in common. */
+    /** Merges the fields of all subtypes. A field that several declare keeps only their common constraints. */
     private Map<String, JSONSchemaProps> fields() {
         Map<String, JSONSchemaProps> fields = new TreeMap<>();
         for (Variant variant : variants) {
@@ -111,7 +111,7 @@ record Union(List<Variant> variants, @Nullable String discriminator, Place place
         fields.forEach((name, common) -> {
             JSONSchemaProps own = variant.schema().getProperties().get(name);
             if (own == null) {
-                // The API server sets a default whatever the subtype.
+                // The API server applies a default regardless of the subtype.
                 if (common.getDefault() == null) {
                     foreign.add(name);
                 }
@@ -132,7 +132,10 @@ record Union(List<Variant> variants, @Nullable String discriminator, Place place
         return branch;
     }
 
-    /** An implication. With {@code oneOf}, the API server would report the errors of whichever subtype it found closest. */
+    /**
+     * Builds an implication. With {@code oneOf}, the API server would report the errors of whichever subtype it found
+     * closest.
+     */
     private static Stream<JSONSchemaProps> ifChosen(Variant variant, String property, JSONSchemaProps branch) {
         if (branch.getProperties().isEmpty() && branch.getRequired().isEmpty() && branch.getNot() == null) {
             return Stream.empty();
@@ -147,7 +150,7 @@ record Union(List<Variant> variants, @Nullable String discriminator, Place place
         return Stream.of(either);
     }
 
-    /** The fields from which Jackson can deduce the subtype. */
+    /** Returns the fields from which Jackson can deduce the subtype. */
     private List<String> distinguishing(Variant variant) {
         String subtype = variant.type().getSimpleName();
         List<String> own = new ArrayList<>();
@@ -196,7 +199,7 @@ record Union(List<Variant> variants, @Nullable String discriminator, Place place
                 .toList();
     }
 
-    /** The keywords that may stand within {@code allOf} and {@code oneOf}. */
+    /** Copies the keywords that are allowed within {@code allOf} and {@code oneOf}. */
     private static JSONSchemaProps limits(JSONSchemaProps from) {
         return copyLimits(from, new JSONSchemaProps());
     }

@@ -16,7 +16,7 @@ import io.fabric8.kubernetes.model.annotation.StatusReplicas;
 import java.util.List;
 import java.util.Optional;
 
-/** Makes a version of a definition of one class. */
+/** Builds one CRD version from a class. */
 final class VersionReader {
 
     private final SchemaReader schemas;
@@ -47,8 +47,8 @@ final class VersionReader {
     }
 
     /**
-     * An operator always finds a spec: an empty one where everything in it may be left out, so that its defaults are set, too. Rules may refuse an
-     * empty one, so with rules there must be one.
+     * Ensures that an operator always gets a spec. If all of its fields are optional, it defaults to an empty object so
+     * that nested defaults apply. CEL rules may reject an empty spec, so a spec with rules is required.
      */
     private static void requireSpec(JSONSchemaProps resource) {
         JSONSchemaProps spec = resource.getProperties().get("spec");

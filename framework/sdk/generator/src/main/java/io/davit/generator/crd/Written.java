@@ -12,9 +12,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A type with the annotations that stand on its arguments, as in {@code List<@NotBlank String>}.
+ * A type with the annotations on its type arguments, as in {@code List<@NotBlank String>}.
  *
- * @param source as it is written, or null where it cannot be known
+ * @param source the declared type, or null if it is unknown
  */
 record Written(JavaType type, @Nullable AnnotatedType source) {
 
@@ -33,7 +33,7 @@ record Written(JavaType type, @Nullable AnnotatedType source) {
         return type.getRawClass();
     }
 
-    /** The type of elements, or of a map's values. */
+    /** Returns the element type, or the value type of a map. */
     Written content() {
         JavaType content = type.isContainerType() || type.isReferenceType()
                 ? type.getContentType()
@@ -41,7 +41,7 @@ record Written(JavaType type, @Nullable AnnotatedType source) {
         return new Written(content, argument(type.isMapLikeType() ? 1 : 0));
     }
 
-    /** The type of a map's keys. */
+    /** Returns the key type of a map. */
     Written key() {
         return new Written(type.getKeyType(), argument(0));
     }

@@ -1,4 +1,4 @@
-/** Custom resource definitions, made from the classes of their kinds. */
+/** Generates CustomResourceDefinitions from custom resource classes. */
 @NullMarked
 package io.davit.generator.crd;
 

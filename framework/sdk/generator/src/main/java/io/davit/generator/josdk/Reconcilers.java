@@ -9,7 +9,7 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What the class of a {@code Reconciler} says of it. */
+/** Introspects java-operator-sdk {@code Reconciler} classes. */
 public final class Reconcilers {
 
     private static final String LIBRARY = "io.javaoperatorsdk.operator.";
@@ -23,14 +23,14 @@ public final class Reconcilers {
     private Reconcilers() {}
 
     /**
-     * A resource that a reconciler's {@code @Workflow} manages.
+     * A dependent resource in a reconciler's {@code @Workflow}.
      *
-     * @param name of the class that does it
-     * @param kind whose objects it manages, which need not be of the cluster
+     * @param name the name of the dependent resource class
+     * @param kind the type that it manages, which may be external to the cluster
      */
     public record Dependent(String name, Class<?> kind, boolean creates, boolean updates, boolean deletes) {}
 
-    /** The kind that a class reconciles, if it is a reconciler and not one for any kind. */
+    /** Returns the kind that a class reconciles, or empty if it is not a reconciler or is a generic one. */
     public static Optional<Class<?>> resourceOf(Class<?> type) {
         return as(type, RECONCILER)
                 .<Class<?>>map(reconciler -> argument(reconciler, 0))
@@ -54,7 +54,7 @@ public final class Reconcilers {
                 as(type, DELETER).isPresent());
     }
 
-    /** The type as one that it extends or implements, with its arguments. */
+    /** Returns the named supertype of a class, with its type arguments resolved. */
     private static Optional<JavaType> as(Class<?> type, String name) {
         return supertypes(TypeFactory.defaultInstance().constructType(type))
                 .filter(each -> each.getRawClass().getName().equals(name))

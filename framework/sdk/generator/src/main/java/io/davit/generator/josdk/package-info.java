@@ -1,4 +1,4 @@
-/** Reconcilers of java-operator-sdk, read by name: applications without that library need not have it. */
+/** Introspects java-operator-sdk reconcilers by class name, so that the library remains optional. */
 @NullMarked
 package io.davit.generator.josdk;
 

@@ -10,9 +10,11 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Who hands out rights must have them, or be allowed to hand them out.
+ * Warns about privilege escalation: an operator that grants permissions must hold them, or be allowed to escalate or
+ * bind.
  *
- * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/rbac/#privilege-escalation-prevention-and-bootstrapping">Privilege
+ * @see <a
+ *     href="https://kubernetes.io/docs/reference/access-authn-authz/rbac/#privilege-escalation-prevention-and-bootstrapping">Privilege
  *     escalation prevention</a>
  */
 final class Escalation {

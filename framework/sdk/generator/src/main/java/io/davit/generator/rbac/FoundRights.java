@@ -9,11 +9,11 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * What tests have found out about the rights of an application. A request proves that a right is needed; that there was none proves nothing, so
- * only a person takes a right away.
+ * The permissions of an application as recorded by its tests. A request proves that a permission is needed, but the
+ * absence of one proves nothing, so only a person removes a permission.
  *
- * @param needed rights that requests took and no class tells of
- * @param unneeded rules of classes that no request took
+ * @param needed permissions that requests used and no class declares
+ * @param unneeded declared rules that no request used
  */
 public record FoundRights(List<Right> needed, List<Unneeded> unneeded) {
 
@@ -25,13 +25,13 @@ public record FoundRights(List<Right> needed, List<Unneeded> unneeded) {
     }
 
     /**
-     * A rule that no request took.
+     * A declared rule that no request used.
      *
-     * @param granted whether the chart has it all the same
+     * @param granted whether the chart still grants it
      */
     public record Unneeded(Right right, boolean granted) {}
 
-    /** The rights for the chart. */
+    /** Returns the permissions that the chart grants, given the declared ones. */
     public List<Right> applyTo(Collection<Right> told) {
         List<Right> rights = new ArrayList<>();
         for (Right right : told) {
@@ -48,17 +48,18 @@ public record FoundRights(List<Right> needed, List<Unneeded> unneeded) {
         return rights;
     }
 
-    /** Rights that classes ask for and the chart leaves out. */
+    /** Returns the permissions that classes declare but the chart omits. */
     public Stream<Right> withheld() {
         return unneeded.stream().filter(each -> !each.granted()).map(Unneeded::right);
     }
 
     /**
-     * Brought up to date after tests. What concerns classes that took no part in them stays as it is.
+     * Returns these records updated with the results of a test run. Entries for classes that did not take part are
+     * unchanged.
      *
-     * @param told all rights of the classes that took part
-     * @param unused what no request took of those that stand in an {@code @RbacRule}
-     * @param beyond what requests took beside them
+     * @param told all declared permissions of the classes that took part
+     * @param unused the {@code @RbacRule} permissions that no request used
+     * @param beyond the undeclared permissions that requests used
      */
     public FoundRights after(Collection<Right> told, Collection<Right> unused, Collection<Right> beyond) {
         List<Right> missing = Stream.concat(needed.stream(), beyond.stream())
@@ -89,7 +90,7 @@ public record FoundRights(List<Right> needed, List<Unneeded> unneeded) {
                 .toList();
     }
 
-    /** Both are empty for all objects. */
+    /** An empty list of names means all objects. */
     private static boolean areGranted(List<String> wanted, List<String> names) {
         return names.isEmpty() || (!wanted.isEmpty() && names.containsAll(wanted));
     }

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** What an operator does with the kinds of its methods. */
+/** Derives an operator's permissions from the kinds that its methods use. */
 final class OperatorRights {
 
     private static final String[] WATCH = {"list", "watch"};
@@ -34,7 +34,7 @@ final class OperatorRights {
         Class<?> resource = plan.resource();
         add(Right.on(resource, "", name(), WATCH));
         if (!plan.selector().isEmpty()) {
-            // The watch does not tell whether a resource is gone or only matches no longer.
+            // A watch does not distinguish a deleted resource from one that no longer matches the selector.
             add(Right.on(resource, "", name() + ", selector", "get"));
         }
         if (plan.needsFinalizer()) {
@@ -44,7 +44,7 @@ final class OperatorRights {
             add(Right.on(resource, "/status", name(), "patch"));
         }
         if (plan.steps(Role.DESIRED).anyMatch(plan::isOwned)) {
-            // Asked for with each owner reference where a cluster checks them, as OpenShift does.
+            // Required for owner references on clusters with OwnerReferencesPermissionEnforcement, such as OpenShift.
             add(Right.on(resource, "/finalizers", name() + ", owner references", "update"));
         }
         add(Right.on(Event.class, "", name(), "create", "patch"));
@@ -73,9 +73,10 @@ final class OperatorRights {
     }
 
     /**
-     * Adds a right.
+     * Adds a permission.
      *
-     * @param anywhere whether objects may be in other namespaces than those that are watched, as they always may for a resource without one
+     * @param anywhere whether the objects may be outside the watched namespaces, which is always the case for a
+     *     cluster-scoped resource
      */
     private void add(Right right, boolean anywhere) {
         rights.add(anywhere || !plan.namespaced() ? right.in(Scope.CLUSTER) : right);

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * What a reconciler of java-operator-sdk does with its resource, and with the dependents that {@code @Workflow} names. Whatever else it does
- * stands in its code alone, and needs an {@code @RbacRule}.
+ * Derives the permissions of a java-operator-sdk reconciler for its resource and the dependents in its {@code
+ * @Workflow}. Other requests are visible only in its code and need an {@code @RbacRule}.
  */
 final class ReconcilerRights {
 

@@ -14,7 +14,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Tells authors why their operators lack a right, in the words of their classes, and what would grant it. */
+/** Explains why an operator lacks a permission, in terms of its classes, and how to grant it. */
 public final class Remedy {
 
     private static final Set<String> READS = Set.of("get", "list", "watch");
@@ -28,7 +28,9 @@ public final class Remedy {
         this.names = names;
     }
 
-    /** @param classes of an application; those that are no {@link Operator} say nothing with their methods */
+    /**
+     * @param classes the application's classes; only the methods of {@link Operator} classes are considered
+     */
     public static Remedy in(Collection<? extends Class<?>> classes) {
         return new Remedy(
                 classes.stream()
@@ -43,12 +45,12 @@ public final class Remedy {
     }
 
     /**
-     * What was refused.
+     * A denied request.
      *
      * @param resource a resource or subresource, such as {@code pods/log}
-     * @param name of the only object that the right has to be for; empty for all
-     * @param elsewhere whether it was not in a namespace that the operators watch
-     * @param by null if the operators' framework did what their methods say
+     * @param name the object to which the permission should be restricted, or empty for all
+     * @param elsewhere whether the request was outside the watched namespaces
+     * @param by the application code that sent the request, or null if the framework sent it
      */
     public record Refused(
             List<String> verbs,
@@ -59,13 +61,15 @@ public final class Remedy {
             @Nullable Caller by) {}
 
     /**
-     * Code of the application that asked for something.
+     * The application code that sent a request.
      *
-     * @param place such as {@code Logs.java:23}
+     * @param place the source location, such as {@code Logs.java:23}
      */
     public record Caller(String type, String method, String place) {
 
-        /** @param method as the JVM calls it, which has names of its own for lambdas */
+        /**
+         * @param method the JVM method name, which is synthetic for lambdas
+         */
         public static Caller of(Class<?> type, String method, String place) {
             Class<?> named = type;
             while (named.getSimpleName().isEmpty() && named.getEnclosingClass() != null) {
@@ -75,7 +79,7 @@ public final class Remedy {
             return new Caller(named.getSimpleName(), parts.length == 3 ? parts[1] : method, place);
         }
 
-        /** Such as {@code Logs.read}. */
+        /** Returns the class and method, such as {@code Logs.read}. */
         public String code() {
             return type + (method.startsWith("<") ? "" : "." + method);
         }
@@ -86,7 +90,10 @@ public final class Remedy {
         }
     }
 
-    /** A sentence such as {@code WebPages may not create ingresses: no method returns them; return them from a @Desired method, or …}. */
+    /**
+     * Returns a message such as {@code WebPages may not create ingresses: no method returns them; return them from a
+     * @Desired method, or …}.
+     */
     public String of(Refused refused) {
         Caller by = refused.by();
         String rule = "write %s on %s".formatted(annotation(refused), by == null ? only() : by.type());
@@ -112,7 +119,7 @@ public final class Remedy {
         return WrittenRights.isOfTheCluster(refused.resource());
     }
 
-    /** Why the methods do not grant it, and how they could; empty where no method can. */
+    /** Returns why the methods do not imply the permission and how they could, or an empty string if no method can. */
     private String because(Refused refused) {
         boolean writes = WRITES.containsAll(refused.verbs());
         if (refused.resource().contains("/") || plans.isEmpty() || !(writes || READS.containsAll(refused.verbs()))) {

@@ -12,13 +12,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What an operator may do with one resource.
+ * An RBAC rule that an operator needs for one resource.
  *
  * @param group the API group, empty for the core group
  * @param resource a resource or subresource, such as {@code pods/log}
- * @param names the only objects concerned; empty for all
- * @param verbs in the usual order
- * @param reasons what needs it, such as {@code WebPages.html}
+ * @param names the resource names, or empty for all objects
+ * @param verbs the verbs in conventional order
+ * @param reasons what needs the rule, such as {@code WebPages.html}
  */
 public record Right(
         Scope scope, String group, String resource, List<String> names, List<String> verbs, Set<String> reasons) {
@@ -38,7 +38,7 @@ public record Right(
         return ORDER.contains(verb) ? ORDER.indexOf(verb) : ORDER.size();
     }
 
-    /** On objects of a kind, or on a subresource that is given with its slash. */
+    /** Creates a rule for a kind, or for a subresource given with its leading slash. */
     static Right on(Class<?> kind, String subresource, String reason, String... verbs) {
         return new Right(
                 Namespaced.class.isAssignableFrom(kind) ? Scope.WATCHED : Scope.CLUSTER,
@@ -49,7 +49,7 @@ public record Right(
                 Set.of(reason));
     }
 
-    /** Whether it stands in an {@code @RbacRule}, which its author can change; other rights follow from methods. */
+    /** Returns whether the rule is declared with {@code @RbacRule} rather than derived from a method. */
     public boolean isWritten() {
         return reasons.stream().allMatch(WrittenRights::isReason);
     }
@@ -58,7 +58,7 @@ public record Right(
         return new Right(other, group, resource, names, verbs, reasons);
     }
 
-    /** Whether both can be said as one. */
+    /** Returns whether the two rules can be merged. */
     boolean isLike(Right other) {
         return scope == other.scope
                 && group.equals(other.group)
@@ -66,17 +66,17 @@ public record Right(
                 && names.equals(other.names);
     }
 
-    /** Whether both are of the same resource for the same reason, whatever their verbs. */
+    /** Returns whether both rules have the same resource and reason, regardless of their verbs. */
     public boolean isSameRule(Right other) {
         return isLike(other) && reasons.equals(other.reasons);
     }
 
-    /** The same without these verbs; it may have none left. */
+    /** Returns a copy without the given verbs, which may leave none. */
     public Right without(Collection<String> others) {
         return withVerbs(verbs.stream().filter(verb -> !others.contains(verb)).toList());
     }
 
-    /** The same with no other verbs than these. */
+    /** Returns a copy restricted to the given verbs. */
     public Right only(Collection<String> some) {
         return withVerbs(verbs.stream().filter(some::contains).toList());
     }

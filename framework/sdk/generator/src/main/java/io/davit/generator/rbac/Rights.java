@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** The rights that an application's operators need, and no more. */
+/** Computes the least-privilege RBAC rules for an application's operators. */
 public final class Rights {
 
     private static final Comparator<Right> ORDER = Comparator.comparing(Right::scope)
@@ -22,16 +22,18 @@ public final class Rights {
     private Rights() {}
 
     /**
-     * One for each resource and scope, sorted. The operators' own Lease is not among them, since nothing but its installation knows its name.
+     * Returns one rule per resource and scope, sorted. The leader election Lease is not included, because its name is
+     * known only at installation.
      *
-     * @param classes operators, reconcilers of java-operator-sdk, and whatever else has an {@link RbacRule}; others are ignored
-     * @param warnings is told what an operator will be refused in spite of these rights
+     * @param classes operators, java-operator-sdk reconcilers and other classes with an {@link RbacRule}; the rest are
+     *     ignored
+     * @param warnings receives requests that will be denied despite these rules
      */
     public static List<Right> of(Collection<? extends Class<?>> classes, Consumer<String> warnings) {
         return merged(each(classes, warnings));
     }
 
-    /** The same one by one, each with the one reason that it has. */
+    /** Returns the rules unmerged, each with a single reason. */
     public static List<Right> each(Collection<? extends Class<?>> classes, Consumer<String> warnings) {
         return classes.stream()
                 .sorted(Comparator.comparing(Class::getName))
@@ -39,7 +41,7 @@ public final class Rights {
                 .toList();
     }
 
-    /** One for each resource and scope, sorted. */
+    /** Merges the rules into one per resource and scope, sorted. */
     public static List<Right> merged(Collection<Right> rights) {
         List<Right> merged = new ArrayList<>();
         rights.stream().sorted(ORDER).forEach(right -> {

@@ -19,10 +19,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** {@link FoundRights} as a file that authors read, change and check in. */
+/** Reads and writes {@link FoundRights} as a file that authors review, edit and commit. */
 public final class RightsFile {
 
-    /** Where it is in a project. */
+    /** The default location in a project. */
     public static final Path USUAL = Path.of("src/main/rights.yaml");
 
     private static final String TITLE = """
@@ -89,9 +89,9 @@ public final class RightsFile {
     }
 
     /**
-     * What the file says; nothing if there is none.
+     * Reads the file. A missing file has no entries.
      *
-     * @throws IllegalArgumentException if it says something else
+     * @throws IllegalArgumentException if the file is malformed
      */
     public static FoundRights read(Path file) {
         if (!Files.exists(file)) {
@@ -125,7 +125,7 @@ public final class RightsFile {
         return Objects.requireNonNullElse(entries, List.<Entry>of()).stream();
     }
 
-    /** Writes the file; there is none where nothing was found. */
+    /** Writes the file, or deletes it if there are no entries. */
     public static void write(Path file, FoundRights found) {
         try {
             if (found.equals(FoundRights.NONE)) {

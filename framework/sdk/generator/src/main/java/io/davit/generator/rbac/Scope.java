@@ -1,8 +1,8 @@
 package io.davit.generator.rbac;
 
-/** Where a right is needed. */
+/** The scope in which a permission is needed. */
 public enum Scope {
-    /** In the whole cluster: for objects without a namespace, and for those of any. */
+    /** Cluster-wide: for cluster-scoped objects and for objects in any namespace. */
     CLUSTER,
 
     /** In the namespaces that the operator watches. */

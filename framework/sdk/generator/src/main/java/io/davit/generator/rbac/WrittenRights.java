@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** What authors write themselves, for beans with a client of their own. */
+/** Reads the {@code @RbacRule} declarations of beans that use a client directly. */
 final class WrittenRights {
 
-    /** Kubernetes' own resources without a namespace. */
+    /** The built-in cluster-scoped resources. */
     private static final Set<String> OF_THE_CLUSTER = Set.of(
             "apiservices",
             "certificatesigningrequests",
@@ -52,7 +52,7 @@ final class WrittenRights {
 
     private WrittenRights() {}
 
-    /** Whether an author wrote the right down; others come from what methods take and return. */
+    /** Returns whether the reason denotes a declared rule rather than one derived from a method signature. */
     static boolean isReason(String reason) {
         return reason.endsWith(ANNOTATION);
     }
@@ -72,7 +72,7 @@ final class WrittenRights {
                                         Set.of(type.getSimpleName() + ANNOTATION)))));
     }
 
-    /** Whether a resource or subresource is one of Kubernetes' own without a namespace. */
+    /** Returns whether a resource or subresource is built in and cluster-scoped. */
     static boolean isOfTheCluster(String resource) {
         return OF_THE_CLUSTER.contains(resource.split("/", 2)[0]);
     }

@@ -1,4 +1,4 @@
-/** The rights that operators need on a cluster, told by their classes. */
+/** Derives the RBAC rules that operators need from their classes. */
 @NullMarked
 package io.davit.generator.rbac;
 

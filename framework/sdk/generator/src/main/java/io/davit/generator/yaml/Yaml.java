@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Writes objects as YAML. Texts are quoted where one of the many readers of YAML could take them for something else. */
+/** Writes objects as YAML. Strings are quoted if any common YAML parser could read them as another type. */
 public final class Yaml {
 
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -21,14 +21,14 @@ public final class Yaml {
 
     private Yaml() {}
 
-    /** Anything that Jackson can write, as a document that ends with a line feed. */
+    /** Returns any Jackson-serializable value as a document that ends with a line feed. */
     public static String of(Object value) {
         Yaml yaml = new Yaml();
         yaml.block(JSON.valueToTree(value), 0);
         return yaml.written.toString();
     }
 
-    /** One text as a value, quoted if needed. */
+    /** Returns a string as a YAML scalar, quoted if necessary. */
     public static String text(String value) {
         if (PLAIN.matcher(value).matches() && !TAKEN.contains(value.toLowerCase(Locale.ROOT))) {
             return value;
@@ -61,7 +61,7 @@ public final class Yaml {
         }
     }
 
-    /** An element begins in the line of its dash. */
+    /** Writes a sequence element, starting on the line of its dash. */
     private void element(JsonNode value, int indent) {
         if (value.isContainerNode() && !value.isEmpty()) {
             int start = written.length();

@@ -1,4 +1,4 @@
-/** YAML that people read. */
+/** Human-readable YAML output. */
 @NullMarked
 package io.davit.generator.yaml;
 
