@@ -15,6 +15,10 @@
   <dependencies>
     <dependency>
       <groupId>io.davit</groupId>
+      <artifactId>davit-model</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.davit</groupId>
       <artifactId>davit-annotations</artifactId>
     </dependency>
     <dependency>

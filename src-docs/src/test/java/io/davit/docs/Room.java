@@ -31,7 +31,7 @@ enum Room {
     CONSOLE("io.davit.console", APISERVER),
     STARTER("io.davit.starter", APISERVER, STORAGE_EMBEDDED),
     ANNOTATIONS("io.davit.operator"),
-    GENERATOR("io.davit.generator", ANNOTATIONS),
+    GENERATOR("io.davit.generator", ANNOTATIONS, MODEL),
     MAVEN_PLUGIN("io.davit.maven"),
     OPERATOR("io.davit.operator.runtime", ANNOTATIONS),
     WEBHOOK("io.davit.webhook", OPERATOR, PKI),

@@ -1,5 +1,6 @@
 package io.davit.test;
 
+import io.davit.model.text.YamlTabs;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.IOException;
@@ -21,7 +22,7 @@ final class Manifest {
 
     /** The objects, one or more, as they were written. */
     static List<GenericKubernetesResource> read(String text, Class<?> test, KubernetesSerialization yaml) {
-        String content = FILE.matcher(text).matches() ? file(text, test) : text;
+        String content = YamlTabs.toSpaces(FILE.matcher(text).matches() ? file(text, test) : text);
         List<GenericKubernetesResource> objects = BETWEEN_DOCUMENTS
                 .splitAsStream(content)
                 .filter(document -> document.lines().anyMatch(line -> !line.isBlank() && !line.startsWith("#")))

@@ -3,6 +3,7 @@ package io.davit.test;
 import io.davit.apiserver.DavitServer;
 import io.davit.apiserver.DavitServerOptions;
 import io.davit.apiserver.security.StaticToken;
+import io.davit.model.text.YamlTabs;
 import io.davit.pki.HostNames;
 import io.davit.pki.Keyring;
 import io.davit.pki.Pem;
@@ -16,6 +17,7 @@ import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -152,7 +154,9 @@ public final class RunningDavit implements AutoCloseable {
             if (in == null) {
                 throw new IllegalArgumentException("no resource " + resource + " on the class path");
             }
-            for (HasMetadata each : client.load(in).items()) {
+            String yaml = YamlTabs.toSpaces(new String(in.readAllBytes(), StandardCharsets.UTF_8));
+            for (HasMetadata each : client.load(new ByteArrayInputStream(yaml.getBytes(StandardCharsets.UTF_8)))
+                    .items()) {
                 HasMetadata made = client.resource(each).create();
                 if (made instanceof CustomResourceDefinition) {
                     client.resource(made).waitUntilCondition(RunningDavit::established, 10, TimeUnit.SECONDS);

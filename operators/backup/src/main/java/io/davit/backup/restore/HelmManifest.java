@@ -1,5 +1,6 @@
 package io.davit.backup.restore;
 
+import io.davit.model.text.YamlTabs;
 import io.davit.operator.runtime.discovery.ServerResource;
 import java.util.Comparator;
 import java.util.List;
@@ -41,7 +42,7 @@ record HelmManifest(
     private String document(String yaml) {
         Optional<Node> root;
         try {
-            root = new Compose(LoadSettings.builder().build()).composeString(yaml);
+            root = new Compose(LoadSettings.builder().build()).composeString(YamlTabs.toSpaces(yaml));
         } catch (YamlEngineException e) {
             removed.accept("a document that cannot be parsed");
             return "";

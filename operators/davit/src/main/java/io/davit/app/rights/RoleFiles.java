@@ -3,6 +3,7 @@ package io.davit.app.rights;
 import io.davit.apiserver.files.SavedText;
 import io.davit.app.client.ClientException;
 import io.davit.model.json.Json;
+import io.davit.model.text.YamlTabs;
 import io.davit.rbac.Rule;
 import io.davit.rbac.usage.HeldRule;
 import java.nio.file.Files;
@@ -49,7 +50,7 @@ final class RoleFiles {
         this.name = file.toString();
         String text = SavedText.read("the file", file);
         this.lines = text.lines().toList();
-        this.documents = new Compose(LoadSettings.builder().build()).composeAllFromString(text);
+        this.documents = new Compose(LoadSettings.builder().build()).composeAllFromString(YamlTabs.toSpaces(text));
     }
 
     /**

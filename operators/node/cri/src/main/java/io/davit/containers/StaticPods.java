@@ -2,6 +2,7 @@ package io.davit.containers;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.davit.model.text.YamlTabs;
 import io.davit.operator.runtime.api.Kind;
 import io.davit.operator.runtime.controller.Cluster;
 import io.fabric8.kubernetes.api.model.Node;
@@ -88,7 +89,7 @@ final class StaticPods {
 
     private Pod read(Path file, Node node) throws IOException {
         String text = Files.readString(file).replace("\uFEFF", "").replace("\r\n", "\n");
-        Object parsed = cluster.client().getKubernetesSerialization().unmarshal(text);
+        Object parsed = cluster.client().getKubernetesSerialization().unmarshal(YamlTabs.toSpaces(text));
         if (!(parsed instanceof Pod pod)
                 || pod.getMetadata() == null
                 || pod.getMetadata().getName() == null

@@ -7,6 +7,7 @@ import io.davit.model.json.Json;
 import io.davit.model.name.Labels;
 import io.davit.model.name.Names;
 import io.davit.model.quantity.QuantityFormatException;
+import io.davit.model.text.YamlTabs;
 import io.davit.operator.runtime.match.Taints;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeBuilder;
@@ -69,7 +70,7 @@ final class NodeFile {
             for (Object document : new Load(LoadSettings.builder()
                             .setCodePointLimit(Integer.MAX_VALUE) // a large cluster's nodes take many megabytes
                             .build())
-                    .loadAllFromString(text)) {
+                    .loadAllFromString(YamlTabs.toSpaces(text))) {
                 if (document != null) {
                     documents.add(Json.mapper().valueToTree(document));
                 }

@@ -2,6 +2,7 @@ package io.davit.generator.build;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.davit.generator.yaml.Yaml;
+import io.davit.model.text.YamlTabs;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.util.Collection;
@@ -42,7 +43,8 @@ final class DefinitionFiles {
 
     private static CustomResourceDefinition read(String name, String text, KubernetesSerialization yaml) {
         try {
-            CustomResourceDefinition definition = yaml.unmarshal(text, CustomResourceDefinition.class);
+            CustomResourceDefinition definition =
+                    yaml.unmarshal(YamlTabs.toSpaces(text), CustomResourceDefinition.class);
             if (definition.getKind().equals("CustomResourceDefinition") && definition.getSpec() != null) {
                 return definition;
             }

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
 import io.davit.generator.rbac.FoundRights.Unneeded;
 import io.davit.generator.yaml.Yaml;
+import io.davit.model.text.YamlTabs;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -99,7 +100,7 @@ public final class RightsFile {
         }
         try {
             JsonNode tree = new KubernetesSerialization(new ObjectMapper(), false)
-                    .unmarshal(Files.readString(file), JsonNode.class);
+                    .unmarshal(YamlTabs.toSpaces(Files.readString(file)), JsonNode.class);
             Content content = tree == null ? new Content(null, null) : JSON.treeToValue(tree, Content.class);
             return new FoundRights(
                     entries(content.needed()).flatMap(Entry::rights).toList(),

@@ -1,6 +1,7 @@
 package io.davit.kinds.codec;
 
 import io.davit.model.json.Json;
+import io.davit.model.text.YamlTabs;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -111,7 +112,7 @@ public final class YamlBody {
         }
         LoadSettings settings =
                 LoadSettings.builder().setCodePointLimit(MAX_BYTES).build();
-        return new Parse(settings).parseString(characters).iterator();
+        return new Parse(settings).parseString(YamlTabs.toSpaces(characters)).iterator();
     }
 
     /** The tree; null's node for an empty text. */

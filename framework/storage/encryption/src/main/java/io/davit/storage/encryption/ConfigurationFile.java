@@ -4,6 +4,7 @@ import io.davit.model.GroupResource;
 import io.davit.model.configuration.Section;
 import io.davit.model.error.FieldErrors;
 import io.davit.model.error.FieldPath;
+import io.davit.model.text.YamlTabs;
 import io.davit.storage.StoreException;
 import io.davit.storage.encryption.provider.Provider;
 import java.nio.ByteBuffer;
@@ -80,7 +81,7 @@ final class ConfigurationFile {
     @SuppressWarnings("UnusedException")
     private static JsonNode tree(Path file, byte[] content) {
         try {
-            return YAML.readTree(text(file, content));
+            return YAML.readTree(YamlTabs.toSpaces(text(file, content)));
         } catch (JacksonException e) {
             TokenStreamLocation at = e.getLocation();
             throw wrong(

@@ -3,6 +3,7 @@ package io.davit.scheduler.configuration;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.davit.model.text.YamlTabs;
 import io.davit.operator.runtime.api.KubernetesJson;
 import java.time.Duration;
 import java.util.HashSet;
@@ -70,7 +71,7 @@ public record SchedulerConfiguration(
 
     private static JsonNode parse(String text) {
         try {
-            return new KubernetesJson().serialization().unmarshal(text, JsonNode.class);
+            return new KubernetesJson().serialization().unmarshal(YamlTabs.toSpaces(text), JsonNode.class);
         } catch (RuntimeException e) {
             throw new ConfigurationException("the file is no YAML: " + e.getMessage());
         }
