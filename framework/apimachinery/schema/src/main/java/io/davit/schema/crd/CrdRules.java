@@ -334,7 +334,7 @@ public final class CrdRules {
         }
         FieldPath at = path.child("openAPIV3Schema");
         if (status) {
-            SchemaRules.rootWithStatus(at, schema, errors);
+            SchemaRules.rootWithStatus(at, schema, unchanged, errors);
         }
         if (schema.path("nullable").asBoolean(false)) {
             errors.forbidden(at.child("nullable"), "nullable cannot be true at the root");

@@ -19,6 +19,7 @@ final class SchemaRules {
     private static final List<String> TYPES = List.of("array", "boolean", "integer", "number", "object", "string");
     private static final List<String> REASONS =
             List.of("FieldValueDuplicate", "FieldValueForbidden", "FieldValueInvalid", "FieldValueRequired");
+    private static final Set<String> POINTERS = Set.of("$ref", "x-kubernetes-list-type", "x-kubernetes-map-type");
     private static final Set<String> META = Set.of("metadata", "kind", "apiVersion");
 
     /** What a schema's root may say where the status is extracted from it, by the names that messages use. */
@@ -59,10 +60,13 @@ final class SchemaRules {
         new SchemaRules(errors).schema(path, schema, new Context(null, false), true);
     }
 
-    static void rootWithStatus(FieldPath path, ObjectNode schema, FieldErrors errors) {
+    static void rootWithStatus(FieldPath path, ObjectNode schema, boolean unchanged, FieldErrors errors) {
         for (Map.Entry<String, JsonNode> keyword : schema.properties()) {
             String name = keyword.getKey();
-            if (isEmpty(keyword.getValue())) {
+            // An empty list or map, like any value of a pointer field, counts as set. Earlier releases stored some.
+            boolean set = keyword.getValue().isContainer()
+                    || (POINTERS.contains(name) && !keyword.getValue().isNull());
+            if (isEmpty(keyword.getValue()) && (unchanged || !set)) {
                 continue;
             }
             if (name.equals("type") && !keyword.getValue().asString("").equals("object")) {
