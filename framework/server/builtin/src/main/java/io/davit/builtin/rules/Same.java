@@ -4,7 +4,11 @@ import io.davit.kinds.codec.Zero;
 import io.davit.kinds.type.GoType;
 import io.davit.kinds.type.StructType;
 import io.davit.kinds.type.TypeTable;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -15,27 +19,38 @@ public final class Same {
 
     private Same() {}
 
-    /** Names of maps that no struct shares which can be empty: there an empty object says something. */
+    /** Tells maps from structs, of which an empty one is a value. Where both have the same name, the sibling fields decide. */
     private static final class MapNames {
 
-        private static final Set<String> ALL = all();
+        private static final Set<String> MAPS = new HashSet<>();
 
-        private static Set<String> all() {
-            Set<String> maps = new HashSet<>();
-            Set<String> others = new HashSet<>();
-            TypeTable.get()
-                    .structs()
-                    .forEach(struct -> struct.fields().forEach(field -> {
-                        if (field.type() instanceof GoType.MapOf) {
-                            maps.add(field.name());
-                        } else if (canBeEmpty(field.type())) {
-                            others.add(field.name());
-                        }
-                    }));
-            maps.removeAll(others);
+        /** For each name of a struct that can be empty, the field names of the types that have it. */
+        private static final Map<String, List<Set<String>>> STRUCT_SIBLINGS = new HashMap<>();
+
+        static {
+            TypeTable.get().structs().forEach(MapNames::add);
             // a struct in RuntimeClass alone, of which nothing compares it
-            maps.add("overhead");
-            return Set.copyOf(maps);
+            STRUCT_SIBLINGS.remove("overhead");
+        }
+
+        private static void add(StructType struct) {
+            Set<String> names = new HashSet<>();
+            struct.fields().forEach(field -> {
+                names.add(field.name());
+                if (field.type() instanceof GoType.MapOf) {
+                    MAPS.add(field.name());
+                } else if (canBeEmpty(field.type())) {
+                    STRUCT_SIBLINGS
+                            .computeIfAbsent(field.name(), _ -> new ArrayList<>())
+                            .add(names);
+                }
+            });
+        }
+
+        private static boolean isMap(String name, Set<String> siblings) {
+            return MAPS.contains(name)
+                    && STRUCT_SIBLINGS.getOrDefault(name, List.of()).stream()
+                            .noneMatch(fields -> fields.containsAll(siblings));
         }
 
         private static boolean canBeEmpty(GoType type) {
@@ -68,17 +83,13 @@ public final class Same {
         Set<String> names = new TreeSet<>(a.propertyNames());
         names.addAll(b.propertyNames());
         return names.stream()
-                .allMatch(name ->
-                        same(a.get(name), b.get(name)) || (noEntries(a, name) && noEntries(b, name) && isMap(name)));
+                .allMatch(name -> same(a.get(name), b.get(name))
+                        || (noEntries(a, name) && noEntries(b, name) && MapNames.isMap(name, names)));
     }
 
     private static boolean noEntries(JsonNode object, String name) {
         JsonNode map = object.get(name);
         return nothing(map) || (map != null && map.isObject() && map.isEmpty());
-    }
-
-    private static boolean isMap(String name) {
-        return MapNames.ALL.contains(name);
     }
 
     private static boolean sameItems(JsonNode a, JsonNode b) {

@@ -21,6 +21,8 @@ class SameTest {
                 "{\"emptyDir\":{}} | {} | false",
                 "{\"selector\":{}} | {} | false",
                 "{\"a\":{\"matchLabels\":{}}} | {\"a\":{}} | true",
+                "{\"driver\":\"a\",\"options\":{}} | {\"driver\":\"a\"} | true",
+                "{\"clusterIP\":\"a\",\"selector\":{}} | {\"clusterIP\":\"a\"} | true",
                 "{\"replicas\":1} | {\"replicas\":1.0} | true",
             })
     void tellsEmptyMapsFromEmptyStructs(String one, String other, boolean same) {
