@@ -6,13 +6,16 @@ import io.davit.builtin.rules.Shown;
 import io.davit.model.error.FieldPath;
 import io.davit.model.json.Json;
 import io.davit.model.name.Names;
+import java.util.HashSet;
 import java.util.Locale;
+import java.util.Set;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.StringNode;
 
 /** Rules shared by DeviceClasses, ResourceClaims and ResourceSlices. */
 final class DeviceRules {
 
+    private static final int MOST_CONDITIONS = 4;
     private static final int MOST_SELECTORS = 32;
     private static final int LONGEST_PARAMETERS = 10 * 1024;
     private static final int LONGEST_EXPRESSION = 10 * 1024;
@@ -49,13 +52,17 @@ final class DeviceRules {
             return;
         }
         driver(opaque.get("driver"), rules);
-        Field parameters = opaque.get("parameters");
-        if (parameters.isAbsent()) {
-            rules.required(parameters);
-        } else if (!parameters.value().isObject()) {
-            rules.errors().invalid(parameters.path(), "<value omitted>", "must be a valid JSON object");
-        } else if (Json.text(parameters.value()).length() > LONGEST_PARAMETERS) {
-            rules.errors().tooLong(parameters.path(), LONGEST_PARAMETERS);
+        rawObject(opaque.get("parameters"), rules);
+    }
+
+    /** Validates driver-specific JSON: the parameters of a configuration, or the data of a device status. */
+    static void rawObject(Field raw, Rules rules) {
+        if (raw.isAbsent()) {
+            rules.required(raw);
+        } else if (!raw.value().isObject()) {
+            rules.errors().invalid(raw.path(), "<value omitted>", "must be a valid JSON object");
+        } else if (Json.text(raw.value()).length() > LONGEST_PARAMETERS) {
+            rules.errors().tooLong(raw.path(), LONGEST_PARAMETERS);
         }
     }
 
@@ -114,5 +121,46 @@ final class DeviceRules {
             rules.errors().tooLong(path, 32);
         }
         Names.cIdentifier(identifier).forEach(wrong -> rules.errors().invalid(path, identifier, wrong));
+    }
+
+    static void poolName(Field name, Rules rules) {
+        if (rules.needed(name)) {
+            rules.tooLong(name, Names.SUBDOMAIN_MAX);
+            for (String part : name.text().split("/", -1)) {
+                Names.dns1123Subdomain(part).forEach(wrong -> rules.errors().invalid(name.path(), part, wrong));
+            }
+        }
+    }
+
+    /** Validates the binding conditions of a device or of an allocation result. */
+    static void bindingConditions(Field device, Rules rules) {
+        Field binding = device.get("bindingConditions");
+        Field failing = device.get("bindingFailureConditions");
+        conditionTypes(binding, rules);
+        conditionTypes(failing, rules);
+        rules.noDuplicates(binding.items());
+        Set<String> seen = new HashSet<>();
+        for (Field condition : failing.items()) {
+            if (!seen.add(condition.text())) {
+                rules.errors().duplicate(condition.path(), condition.text());
+            }
+            if (binding.texts().contains(condition.text())) {
+                rules.invalidText(condition, "bindingFailureConditions must not overlap with bindingConditions");
+            }
+        }
+        if (binding.size() == 0 && failing.size() > 0) {
+            rules.invalid(binding, "bindingConditions are required to use bindingFailureConditions");
+        }
+        if (failing.size() == 0 && binding.size() > 0) {
+            rules.invalid(failing, "bindingFailureConditions are required to use bindingConditions");
+        }
+    }
+
+    private static void conditionTypes(Field conditions, Rules rules) {
+        if (conditions.size() > MOST_CONDITIONS) {
+            rules.errors().tooMany(conditions.path(), conditions.size(), MOST_CONDITIONS);
+        } else {
+            conditions.items().forEach(rules::qualifiedName);
+        }
     }
 }

@@ -26,6 +26,14 @@ final class ResourceClaimDefaults {
         if (Field.of(request).get("allocationMode").is("ExactCount")) {
             Fill.positive(request, "count", 1);
         }
-        Fill.objects(request, "tolerations").forEach(toleration -> Fill.text(toleration, "operator", "Equal"));
+        tolerations(request);
+    }
+
+    static void applyToStatus(ObjectNode claim) {
+        Fill.objects(claim.at("/status/allocation/devices"), "results").forEach(ResourceClaimDefaults::tolerations);
+    }
+
+    private static void tolerations(ObjectNode owner) {
+        Fill.objects(owner, "tolerations").forEach(toleration -> Fill.text(toleration, "operator", "Equal"));
     }
 }

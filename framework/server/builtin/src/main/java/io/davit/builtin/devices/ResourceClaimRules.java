@@ -21,17 +21,17 @@ final class ResourceClaimRules {
     private final Rules rules;
     private final Set<String> names = new HashSet<>();
 
-    private ResourceClaimRules(Rules rules) {
+    ResourceClaimRules(Field spec, Rules rules) {
         this.rules = rules;
+        spec.get("devices", "requests").items().forEach(this::gather);
     }
 
     static void check(Field spec, Rules rules) {
-        new ResourceClaimRules(rules).devices(spec.get("devices"));
+        new ResourceClaimRules(spec, rules).devices(spec.get("devices"));
     }
 
     private void devices(Field devices) {
         Field requests = devices.get("requests");
-        requests.items().forEach(this::gather);
         ResourceSliceRules.set(requests, MOST, "name", rules, this::request);
         constraints(devices.get("constraints"));
         Field configurations = devices.get("config");
@@ -131,11 +131,11 @@ final class ResourceClaimRules {
         }
     }
 
-    private void requestNames(Field requests) {
+    void requestNames(Field requests) {
         ResourceSliceRules.set(requests, MOST, "", rules, this::requestName);
     }
 
-    private void requestName(Field request) {
+    void requestName(Field request) {
         String[] parts = request.text().split("/", -1);
         if (parts.length <= 2) {
             for (String part : parts) {

@@ -7,6 +7,9 @@ import io.davit.builtin.rules.Rules;
 import io.davit.builtin.rules.Shown;
 import io.davit.model.error.FieldErrors;
 import io.davit.model.name.Names;
+import java.util.List;
+import java.util.Set;
+import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** ResourceClaims: the spec is immutable. */
@@ -19,6 +22,7 @@ final class ResourceClaimStrategy extends KindStrategy {
     @Override
     public void defaults(ObjectNode object) {
         ResourceClaimDefaults.apply(Fill.object(object, "spec"));
+        ResourceClaimDefaults.applyToStatus(object);
     }
 
     @Override
@@ -34,11 +38,21 @@ final class ResourceClaimStrategy extends KindStrategy {
         }
     }
 
+    /** Deallocating a device removes its status, which only its driver would otherwise remove. */
+    @Override
+    protected void statusUpdated(ObjectNode object, ObjectNode old) {
+        Set<List<String>> deallocated = ResourceClaimStatusRules.allocatedDevices(Field.of(old));
+        deallocated.removeAll(ResourceClaimStatusRules.allocatedDevices(Field.of(object)));
+        if (object.at("/status/devices") instanceof ArrayNode devices) {
+            devices.removeIf(device -> deallocated.contains(ResourceClaimStatusRules.deviceId(Field.of(device))));
+        }
+    }
+
     @Override
     protected void validateStatus(ObjectNode object, ObjectNode old, FieldErrors errors) {
-        Field status = Field.of(object).get("status");
-        if (status.get("reservedFor").size() > 0 && status.get("allocation").isAbsent()) {
-            errors.forbidden(status.get("reservedFor").path(), "may not be specified when `allocated` is not set");
-        }
+        // Earlier releases stored allocations without defaults.
+        ObjectNode stored = old.deepCopy();
+        ResourceClaimDefaults.applyToStatus(stored);
+        new ResourceClaimStatusRules(Field.of(object), Field.of(stored), Rules.into(errors)).check();
     }
 }

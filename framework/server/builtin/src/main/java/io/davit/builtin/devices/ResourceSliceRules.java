@@ -93,13 +93,7 @@ final class ResourceSliceRules {
     }
 
     private void pool(Field pool) {
-        Field name = pool.get("name");
-        if (rules.needed(name)) {
-            rules.tooLong(name, Names.SUBDOMAIN_MAX);
-            for (String part : name.text().split("/", -1)) {
-                Names.dns1123Subdomain(part).forEach(wrong -> rules.errors().invalid(name.path(), part, wrong));
-            }
-        }
+        DeviceRules.poolName(pool.get("name"), rules);
         Field count = pool.get("resourceSliceCount");
         if (count.number() <= 0) {
             rules.errors().invalid(count.path(), count.number(), "must be greater than zero");

@@ -47,6 +47,12 @@ final class ResourceSliceStrategy extends KindStrategy {
     @Override
     protected void updated(ObjectNode object, ObjectNode old) {
         dropUnready(object);
+        // An empty map is not stored, so it must not advance the generation.
+        for (ObjectNode device : Fill.objects(object.get("spec"), "devices")) {
+            if (device.path("capacity").isEmpty()) {
+                device.remove("capacity");
+            }
+        }
     }
 
     /** Attributes with several values, and devices that are resources of their node, are not on offer yet. */

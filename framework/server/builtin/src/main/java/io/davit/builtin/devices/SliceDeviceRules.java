@@ -7,9 +7,7 @@ import io.davit.builtin.rules.Shown;
 import io.davit.model.name.Labels;
 import io.davit.model.name.Names;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +19,6 @@ final class SliceDeviceRules {
     private static final int MOST_TAINTS = 16;
     private static final int MOST_CONSUMPTIONS = 2;
     private static final int MOST_COUNTERS = 32;
-    private static final int MOST_CONDITIONS = 4;
     private static final int LONGEST_VALUE = 64;
     private static final int LONGEST_KEY = 63 + 1 + 32;
     private static final Pattern VERSION = Pattern.compile("(0|[1-9]\\d*)\\.(0|[1-9]\\d*)\\.(0|[1-9]\\d*)"
@@ -66,7 +63,7 @@ final class SliceDeviceRules {
             ResourceSliceRules.counters(consumption.get("counters"), MOST_COUNTERS, rules);
         });
         place();
-        conditions();
+        DeviceRules.bindingConditions(device, rules);
     }
 
     private void invalidCount(int count, String detail) {
@@ -163,37 +160,6 @@ final class SliceDeviceRules {
             rules.required(device, ONE_PLACE);
         } else if (given.size() > 1) {
             rules.errors().invalid(device.path(), "{" + String.join(", ", given) + "}", ONE_PLACE);
-        }
-    }
-
-    private void conditions() {
-        Field binding = device.get("bindingConditions");
-        Field failing = device.get("bindingFailureConditions");
-        names(binding);
-        names(failing);
-        rules.noDuplicates(binding.items());
-        Set<String> seen = new HashSet<>();
-        for (Field condition : failing.items()) {
-            if (!seen.add(condition.text())) {
-                rules.errors().duplicate(condition.path(), condition.text());
-            }
-            if (binding.texts().contains(condition.text())) {
-                rules.invalidText(condition, "bindingFailureConditions must not overlap with bindingConditions");
-            }
-        }
-        if (binding.size() == 0 && failing.size() > 0) {
-            rules.invalid(binding, "bindingConditions are required to use bindingFailureConditions");
-        }
-        if (failing.size() == 0 && binding.size() > 0) {
-            rules.invalid(failing, "bindingFailureConditions are required to use bindingConditions");
-        }
-    }
-
-    private void names(Field conditions) {
-        if (conditions.size() > MOST_CONDITIONS) {
-            rules.errors().tooMany(conditions.path(), conditions.size(), MOST_CONDITIONS);
-        } else {
-            conditions.items().forEach(rules::qualifiedName);
         }
     }
 }

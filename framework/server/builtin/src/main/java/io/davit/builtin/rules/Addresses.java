@@ -59,6 +59,16 @@ public final class Addresses {
         return wrong;
     }
 
+    /** Validates the address of a network interface with its prefix length, such as {@code 192.0.2.5/24}. */
+    public static List<String> interfaceAddress(String text) {
+        Cidr cidr = Cidr.strict(text);
+        if (cidr == null) {
+            return List.of("must be a valid address in CIDR form, (e.g. 10.9.8.7/24 or 2001:db8::1/64)");
+        }
+        String canonical = cidr.address() + "/" + cidr.length();
+        return canonical.equals(text) ? List.of() : List.of("must be in canonical form (\"" + canonical + "\")");
+    }
+
     /** As {@link #block}, in the canonical text. */
     public static List<String> canonicalBlock(String text) {
         List<String> wrong = new ArrayList<>(block(text));

@@ -1,5 +1,6 @@
 package io.davit.registry.admission;
 
+import io.davit.model.GroupResource;
 import io.davit.model.GroupVersionResource;
 import io.davit.model.error.ApiException;
 import io.davit.model.error.FieldErrors;
@@ -19,6 +20,9 @@ public final class DeviceAdminAccess implements AdmissionPlugin {
     private static final GroupVersionResource NAMESPACES = new GroupVersionResource("", "v1", "namespaces");
     private static final String GROUP = "resource.k8s.io";
     private static final String LABEL = "resource.kubernetes.io/admin-access";
+    private static final GroupResource CLAIMS = new GroupResource(GROUP, "resourceclaims");
+    private static final String UNLABELED =
+            "admin access to devices requires the `" + LABEL + ": true` label on the containing namespace";
 
     private final Reads reads;
 
@@ -34,6 +38,13 @@ public final class DeviceAdminAccess implements AdmissionPlugin {
     @Override
     public void validate(Attributes attributes) {
         ObjectNode object = attributes.object();
+        ObjectNode old = attributes.old();
+        if (object != null
+                && old != null
+                && isClaimStatus(attributes)
+                && !old.path("status").hasNonNull("allocation")) {
+            checkAllocation(attributes, object);
+        }
         if (attributes.operation() != Operation.CREATE || object == null) {
             return;
         }
@@ -54,10 +65,33 @@ public final class DeviceAdminAccess implements AdmissionPlugin {
         for (int i = 0; i < requests.size(); i++) {
             if (requests.path(i).path("exactly").path("adminAccess").asBoolean(false)) {
                 errors.forbidden(
-                        FieldPath.of("spec", "devices", "requests").index(i).child("adminAccess"),
-                        "admin access to devices requires the `" + LABEL + ": true` label on the containing namespace");
+                        FieldPath.of("spec", "devices", "requests").index(i).child("adminAccess"), UNLABELED);
             }
         }
+        requireLabel(attributes, kind, object, errors);
+    }
+
+    private static boolean isClaimStatus(Attributes attributes) {
+        return attributes.target().groupResource().equals(CLAIMS)
+                && attributes.target().subresource().equals("status");
+    }
+
+    private void checkAllocation(Attributes attributes, ObjectNode claim) {
+        FieldErrors errors = new FieldErrors();
+        JsonNode results = claim.at("/status/allocation/devices/results");
+        for (int i = 0; i < results.size(); i++) {
+            if (results.path(i).path("adminAccess").asBoolean(false)) {
+                errors.forbidden(
+                        FieldPath.of("status", "allocation", "devices", "results")
+                                .index(i)
+                                .child("adminAccess"),
+                        UNLABELED);
+            }
+        }
+        requireLabel(attributes, "ResourceClaim", claim, errors);
+    }
+
+    private void requireLabel(Attributes attributes, String kind, ObjectNode object, FieldErrors errors) {
         if (!errors.isEmpty() && !allowed(attributes.target().namespace())) {
             throw ApiException.invalid(GROUP, kind, Meta.of(object).name(), errors.causes());
         }

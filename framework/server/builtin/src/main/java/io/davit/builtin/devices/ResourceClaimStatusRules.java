@@ -1,0 +1,182 @@
+package io.davit.builtin.devices;
+
+import io.davit.builtin.pods.SchedulingRules;
+import io.davit.builtin.rules.Addresses;
+import io.davit.builtin.rules.Field;
+import io.davit.builtin.rules.Rules;
+import io.davit.model.name.Names;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Validates a status update of a ResourceClaim. What is already stored is not validated again.
+ *
+ * @see <a href="https://kubernetes.io/docs/reference/kubernetes-api/workload-resources/resource-claim-v1/">ResourceClaim</a>
+ */
+final class ResourceClaimStatusRules {
+
+    private static final int MAX_CONSUMERS = 256;
+    private static final int MAX_RESULTS = 32;
+    private static final int MAX_CONFIGURATIONS = 64;
+    private static final int MAX_CONDITIONS = 8;
+    private static final int MAX_IPS = 16;
+    private static final int MAX_INTERFACE_NAME_LENGTH = 256;
+    private static final int MAX_HARDWARE_ADDRESS_LENGTH = 128;
+    private static final Pattern UUID = Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
+
+    private final Field claim;
+    private final Field status;
+    private final Field oldStatus;
+    private final ResourceClaimRules requests;
+    private final Rules rules;
+
+    ResourceClaimStatusRules(Field claim, Field old, Rules rules) {
+        this.claim = claim;
+        this.status = claim.get("status");
+        this.oldStatus = old.get("status");
+        this.requests = new ResourceClaimRules(claim.get("spec"), rules);
+        this.rules = rules;
+    }
+
+    static Set<List<String>> allocatedDevices(Field claim) {
+        Set<List<String>> devices = new HashSet<>();
+        claim.get("status", "allocation", "devices", "results")
+                .items()
+                .forEach(result -> devices.add(deviceId(result)));
+        return devices;
+    }
+
+    static List<String> deviceId(Field device) {
+        return Stream.of("driver", "pool", "device", "shareID")
+                .map(part -> device.get(part).text())
+                .toList();
+    }
+
+    void check() {
+        Field reservedFor = status.get("reservedFor");
+        Field allocation = status.get("allocation");
+        boolean consumerAdded = consumers(reservedFor);
+        deviceStatuses(status.get("devices"));
+        if (reservedFor.size() > 0 && allocation.isAbsent()) {
+            rules.forbidden(reservedFor, "may not be specified when `allocated` is not set");
+        } else if (consumerAdded && claim.get("metadata", "deletionTimestamp").isPresent()) {
+            rules.forbidden(
+                    reservedFor,
+                    "new entries may not be added while `deallocationRequested` or `deletionTimestamp` are set");
+        }
+        if (allocation.isPresent() && oldStatus.get("allocation").isPresent()) {
+            rules.immutable(allocation, oldStatus.get("allocation"));
+        } else if (allocation.isPresent()) {
+            allocation(allocation);
+        }
+    }
+
+    /** Returns whether the update adds a consumer. */
+    private boolean consumers(Field reservedFor) {
+        Field stored = oldStatus.get("reservedFor");
+        List<Field> added = added(reservedFor, stored);
+        if (added.isEmpty() && reservedFor.size() <= stored.size()) {
+            return false;
+        }
+        ResourceSliceRules.set(reservedFor, MAX_CONSUMERS, "uid", rules, consumer -> {
+            if (added.stream().anyMatch(consumer::same)) {
+                List.of("resource", "name", "uid").forEach(field -> rules.needed(consumer.get(field)));
+            }
+        });
+        return !added.isEmpty();
+    }
+
+    private static List<Field> added(Field list, Field stored) {
+        Set<Object> known = new HashSet<>();
+        stored.items().forEach(item -> known.add(item.value()));
+        return list.items().stream()
+                .filter(item -> !known.contains(item.value()))
+                .toList();
+    }
+
+    private void deviceStatuses(Field devices) {
+        Field stored = oldStatus.get("devices");
+        if (devices.same(stored)) {
+            return;
+        }
+        Set<List<String>> allocated = allocatedDevices(claim);
+        added(devices, stored).forEach(device -> deviceStatus(device, allocated));
+        Set<List<String>> seen = new HashSet<>();
+        for (Field device : devices.items()) {
+            if (!seen.add(deviceId(device))) {
+                rules.errors().duplicate(device.path(), shownId(device));
+            }
+        }
+    }
+
+    private void deviceStatus(Field device, Set<List<String>> allocated) {
+        device(device);
+        if (!allocated.contains(deviceId(device))) {
+            rules.errors().invalid(device.path(), shownId(device), "must be an allocated device in the claim");
+        }
+        Field conditions = device.get("conditions");
+        atMost(conditions, MAX_CONDITIONS);
+        rules.conditions(conditions);
+        if (device.get("data").isPresent()) {
+            DeviceRules.rawObject(device.get("data"), rules);
+        }
+        Field network = device.get("networkData");
+        rules.tooLong(network.get("interfaceName"), MAX_INTERFACE_NAME_LENGTH);
+        rules.tooLong(network.get("hardwareAddress"), MAX_HARDWARE_ADDRESS_LENGTH);
+        ResourceSliceRules.set(
+                network.get("ips"), MAX_IPS, "", rules, ip -> rules.text(ip, Addresses::interfaceAddress));
+    }
+
+    private static String shownId(Field device) {
+        return String.join(
+                "/", deviceId(device).stream().filter(part -> !part.isEmpty()).toList());
+    }
+
+    private void allocation(Field allocation) {
+        Field results = allocation.get("devices", "results");
+        if (atMost(results, MAX_RESULTS)) {
+            for (Field result : results.items()) {
+                requests.requestName(result.get("request"));
+                device(result);
+                DeviceRules.bindingConditions(result, rules);
+            }
+        }
+        Field configurations = allocation.get("devices", "config");
+        if (atMost(configurations, MAX_CONFIGURATIONS)) {
+            configurations.items().forEach(this::configuration);
+        }
+        if (allocation.get("nodeSelector").isPresent()) {
+            SchedulingRules.nodeSelector(allocation.get("nodeSelector"), rules);
+        }
+    }
+
+    private void configuration(Field configuration) {
+        if (rules.needed(configuration.get("source"))) {
+            rules.oneOf(configuration.get("source"), "FromClaim", "FromClass");
+        }
+        requests.requestNames(configuration.get("requests"));
+        DeviceRules.configuration(configuration, rules);
+    }
+
+    private void device(Field device) {
+        DeviceRules.driver(device.get("driver"), rules);
+        DeviceRules.poolName(device.get("pool"), rules);
+        rules.text(device.get("device"), Names::dns1123Label);
+        Field share = device.get("shareID");
+        if (share.isPresent() && !UUID.matcher(share.text()).matches()) {
+            rules.invalidText(
+                    share,
+                    "uid must be in RFC 4122 normalized form, `xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx` with lowercase hexadecimal characters");
+        }
+    }
+
+    private boolean atMost(Field list, int max) {
+        if (list.size() > max) {
+            rules.errors().tooMany(list.path(), list.size(), max);
+        }
+        return list.size() <= max;
+    }
+}
