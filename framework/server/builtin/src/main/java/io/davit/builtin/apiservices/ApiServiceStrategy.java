@@ -58,7 +58,7 @@ public final class ApiServiceStrategy extends KindStrategy {
         Field version = spec.get("version");
         String name = Meta.of(object).name();
         String expected = version.text() + "." + group.text();
-        if (!name.equals(expected)) {
+        if (!name.isEmpty() && !name.equals(expected)) {
             errors.invalid(
                     FieldPath.of("metadata", "name"),
                     name,

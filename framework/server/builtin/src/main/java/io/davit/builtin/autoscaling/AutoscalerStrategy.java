@@ -39,6 +39,7 @@ final class AutoscalerStrategy extends KindStrategy {
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
         check(object, false, errors);
+        MetricRules.containerNames(Field.of(object).get("spec", "metrics"), List.of(), Rules.into(errors));
     }
 
     @Override
@@ -48,6 +49,10 @@ final class AutoscalerStrategy extends KindStrategy {
                 object,
                 Field.of(object).get("spec", "scaleTargetRef", "apiVersion").same(before),
                 errors);
+        MetricRules.containerNames(
+                Field.of(object).get("spec", "metrics"),
+                Field.of(old).get("spec", "metrics").items(),
+                Rules.into(errors));
     }
 
     private static void check(ObjectNode object, boolean knownTarget, FieldErrors errors) {

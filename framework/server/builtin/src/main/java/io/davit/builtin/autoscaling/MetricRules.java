@@ -1,5 +1,6 @@
 package io.davit.builtin.autoscaling;
 
+import io.davit.builtin.limits.ResourceNames;
 import io.davit.builtin.rules.Field;
 import io.davit.builtin.rules.Rules;
 import io.davit.model.name.Names;
@@ -25,6 +26,25 @@ final class MetricRules {
             rules.forbidden(
                     metrics, "must specify at least one Object or External metric to support scaling to zero replicas");
         }
+    }
+
+    /** Validates the resource and container names of ContainerResource metrics, except those that a stored metric already has. */
+    static void containerNames(Field metrics, List<Field> stored, Rules rules) {
+        for (Field metric : metrics.items()) {
+            Field resource = metric.get("containerResource", "name");
+            if (isNew(resource, "name", stored)) {
+                ResourceNames.checkOfContainer(resource.path(), resource.text(), rules);
+            }
+            Field container = metric.get("containerResource", "container");
+            if (isNew(container, "container", stored)) {
+                rules.text(container, Names::dns1123Label);
+            }
+        }
+    }
+
+    private static boolean isNew(Field value, String field, List<Field> stored) {
+        return !value.isZero()
+                && stored.stream().noneMatch(metric -> value.same(metric.get("containerResource", field)));
     }
 
     private static void metric(Field metric, Rules rules) {

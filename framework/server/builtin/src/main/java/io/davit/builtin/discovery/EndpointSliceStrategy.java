@@ -113,9 +113,7 @@ final class EndpointSliceStrategy extends KindStrategy {
             if (!names.add(name.text())) {
                 rules.errors().duplicate(name.path(), name.text());
             }
-            if (rules.needed(port.get("protocol"))) {
-                rules.oneOf(port.get("protocol"), "SCTP", "TCP", "UDP");
-            }
+            rules.oneOf(port.get("protocol"), "SCTP", "TCP", "UDP");
             if (port.get("appProtocol").isPresent()) {
                 rules.qualifiedName(port.get("appProtocol"));
             }

@@ -154,7 +154,10 @@ final class EventStrategy extends KindStrategy implements DeletionRules {
         for (String field : FIXED) {
             Field each = now.get(field);
             FieldPath path = field.equals("reportingComponent") ? FieldPath.of("reportingController") : each.path();
-            boolean bothZero = each.isZero() && before.get(field).isZero();
+            // Unlike the other structs, related is a pointer: an empty one is a value.
+            boolean bothZero = !field.equals("related")
+                    && each.isZero()
+                    && before.get(field).isZero();
             if (!bothZero && !each.same(before.get(field))) {
                 errors.invalid(path, shown(field, each), "field is immutable");
             }

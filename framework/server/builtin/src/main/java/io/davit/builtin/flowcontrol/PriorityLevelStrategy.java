@@ -12,6 +12,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** Priority levels: how many requests run at a time, and what becomes of more. */
 final class PriorityLevelStrategy extends KindStrategy {
 
+    private static final int MAX_QUEUES = 10_000_000;
     private static final int MOST_ENTROPY = 60;
 
     PriorityLevelStrategy() {
@@ -71,6 +72,13 @@ final class PriorityLevelStrategy extends KindStrategy {
         }
     }
 
+    @Override
+    public void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
+        if (!Field.of(object).get("spec").same(Field.of(old).get("spec"))) {
+            validate(object, errors);
+        }
+    }
+
     private static void limited(Field limited, Rules rules) {
         shares(limited, rules);
         response(limited.get("limitResponse"), rules);
@@ -118,8 +126,11 @@ final class PriorityLevelStrategy extends KindStrategy {
         Field queues = queuing.get("queues");
         Field hand = queuing.get("handSize");
         positive(queuing.get("queueLengthLimit"), rules);
-        boolean some = positive(queues, rules);
-        if (!positive(hand, rules) || !some) {
+        positive(queues, rules);
+        if (queues.number() > MAX_QUEUES) {
+            rules.invalid(queues, "must not be greater than " + MAX_QUEUES);
+        }
+        if (!positive(hand, rules)) {
             return;
         }
         double bits = Math.ceil(Math.log(queues.number()) / Math.log(2) * hand.number());

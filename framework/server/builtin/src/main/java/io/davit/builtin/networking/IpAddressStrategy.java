@@ -38,6 +38,7 @@ final class IpAddressStrategy extends KindStrategy {
     public void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
         Field now = Field.of(object).get("spec", "parentRef");
         if (!now.same(Field.of(old).get("spec", "parentRef"))) {
+            validate(object, errors);
             Object shown = now.isAbsent() ? null : Shown.of("ParentReference", now.value());
             errors.invalid(now.path(), shown, "field is immutable");
         }

@@ -18,6 +18,9 @@ final class NodeStatusPart extends SubresourceStrategy {
     @Override
     public void prepareForUpdate(ObjectNode object, ObjectNode old) {
         Fill.keep("spec", object, old);
+        if (!old.path("status").hasNonNull("config")) {
+            Fill.object(object, "status").remove("config");
+        }
     }
 
     @Override

@@ -16,6 +16,7 @@ import io.davit.model.name.Names;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -35,7 +36,7 @@ final class NodeStrategy extends KindStrategy {
         ObjectNode spec = Fill.object(object, "spec");
         ranges(spec);
         ObjectNode status = Fill.object(object, "status");
-        if (!status.hasNonNull("allocatable") && status.get("capacity") instanceof ObjectNode capacity) {
+        if (status.path("allocatable").isEmpty() && status.get("capacity") instanceof ObjectNode capacity) {
             status.set("allocatable", capacity.deepCopy());
         }
     }
@@ -53,6 +54,7 @@ final class NodeStrategy extends KindStrategy {
 
     @Override
     protected void created(ObjectNode object) {
+        Fill.object(object, "status").remove("config");
         Fill.object(object, "spec").remove("configSource");
     }
 
@@ -141,6 +143,13 @@ final class NodeStrategy extends KindStrategy {
             if (!seen.add(address.value())) {
                 errors.duplicate(address.path(), Shown.of("NodeAddress", address.value()));
             }
+        }
+    }
+
+    @Override
+    public void warnings(ObjectNode object, @Nullable ObjectNode old, Consumer<String> warn) {
+        if (!Field.of(object).get("spec", "externalID").isZero()) {
+            warn.accept("spec.externalID: this field is deprecated, and is unused by Kubernetes");
         }
     }
 

@@ -80,7 +80,8 @@ final class ContainerRules {
                 rules.errors().notFound(target.path(), target.text());
             }
             for (String field : NEVER_EPHEMERAL_LISTS) {
-                if (container.get(field).size() > 0) {
+                if (container.get(field).size() > 0
+                        || container.get(field).value().isArray()) {
                     rules.forbidden(container.get(field), NOT_EPHEMERAL);
                 }
             }
@@ -137,7 +138,7 @@ final class ContainerRules {
             rules.errors().tooMany(restartRules.path(), restartRules.size(), RESTART_RULES_MAX);
         }
         for (Field rule : restartRules.items()) {
-            Checks.neededOneOf(rule.get("action"), rules, "Restart", "RestartAllContainers");
+            rules.oneOf(rule.get("action"), "Restart", "RestartAllContainers");
             Field codes = rule.get("exitCodes");
             if (codes.isAbsent()) {
                 rules.required(codes, "must be specified");

@@ -18,6 +18,8 @@ final class ImageName {
     /** Longer ones are no names; and nothing is matched that would be much work. */
     private static final int MOST = 1024;
 
+    private static final int MAX_PATH_LENGTH = 255;
+
     private ImageName() {}
 
     /** {@code Always} for the tag latest, written or meant; {@code IfNotPresent} for all others, and for what is no name. */
@@ -39,7 +41,8 @@ final class ImageName {
         Matcher rest = REST.matcher(hasHost ? image.substring(slash + 1) : image);
         boolean valid = rest.matches()
                 && (!hasHost || HOST.matcher(first).matches())
-                && !IDENTIFIER.matcher(image).matches();
+                && !IDENTIFIER.matcher(image).matches()
+                && rest.group(1).length() + (slash < 0 ? "library/".length() : 0) <= MAX_PATH_LENGTH;
         if (!valid) {
             return false;
         }

@@ -42,22 +42,44 @@ final class PodResizeRules {
         Field old = oldPod.get("spec");
         String before = oldPod.get("status").get("qosClass").text();
         String kept = before.isEmpty() ? QosClass.of(old) : before;
-        if (!kept.equals(QosClass.of(spec))) {
+        // The stored class may have been computed by an earlier release.
+        if (!kept.equals(QosClass.of(spec)) && !QosClass.of(old).equals(QosClass.of(spec))) {
             rules.errors().invalid(spec.path(), kept, "Pod QOS Class may not change as a result of resizing");
         }
         if (!nodeKnowsResize(oldPod)) {
             rules.forbidden(spec, "Pod running on node without support for resize");
         }
-        int found = rules.errors().causes().size();
+        boolean containersKept = sameNames(spec, old, "containers", rules);
+        if (!sameNames(spec, old, "initContainers", rules) || !containersKept) {
+            return;
+        }
         initContainers(spec, old, rules);
         List<Field> containers = spec.get("containers").items();
         for (int i = 0; i < containers.size(); i++) {
             resized(containers.get(i), old.get("containers").items().get(i), rules);
         }
         onlyCpuAndMemory(spec, old, rules);
-        if (rules.errors().causes().size() == found && !sameButResources(spec, old)) {
+        if (rules.errors().isEmpty() && !sameButResources(spec, old)) {
             rules.forbidden(spec, "only cpu and memory resources are mutable");
         }
+    }
+
+    private static boolean sameNames(Field spec, Field old, String list, Rules rules) {
+        List<Field> containers = spec.get(list).items();
+        List<Field> stored = old.get(list).items();
+        if (containers.size() != stored.size()) {
+            rules.forbidden(spec.get(list), list + " may not be added or removed on resize");
+            return false;
+        }
+        boolean same = true;
+        for (int i = 0; i < containers.size(); i++) {
+            Field name = containers.get(i).get("name");
+            if (!name.same(stored.get(i).get("name"))) {
+                rules.forbidden(name, list + " may not be renamed or reordered on resize");
+                same = false;
+            }
+        }
+        return same;
     }
 
     private static void initContainers(Field spec, Field old, Rules rules) {

@@ -7,7 +7,6 @@ import io.davit.builtin.rules.Shown;
 import io.davit.model.error.FieldPath;
 import io.davit.model.name.Labels;
 import io.davit.model.name.Names;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
@@ -97,12 +96,6 @@ final class PodStatusRules {
                 .toList();
         if (!Addresses.bothFamilies(texts) || texts.size() > 2) {
             rules.errors().invalid(addresses.path(), Shown.listOf(type, addresses.value()), ONE_EACH);
-        }
-        Set<String> seen = new HashSet<>();
-        for (Field address : addresses.items()) {
-            if (!seen.add(address.get("ip").text())) {
-                rules.errors().duplicate(address.path(), Shown.of(type, address.value()));
-            }
         }
     }
 

@@ -44,6 +44,8 @@ final class PodTemplateStrategy extends KindStrategy {
 
     @Override
     public void warnings(ObjectNode object, @Nullable ObjectNode old, Consumer<String> warn) {
-        PodWarnings.template(Field.of(object).get("template"), warn);
+        if (old == null || contentChanged(object, old)) {
+            PodWarnings.template(Field.of(object).get("template"), warn);
+        }
     }
 }

@@ -24,7 +24,7 @@ public final class QosClass {
      */
     public static String of(Field spec) {
         Field ofPod = spec.get("resources");
-        boolean podLevel = ofPod.get("requests").size() + ofPod.get("limits").size() > 0;
+        boolean podLevel = ofPod.isPresent();
         List<Field> containers = new ArrayList<>(spec.get("containers").items());
         containers.addAll(spec.get("initContainers").items());
         List<Field> all = podLevel

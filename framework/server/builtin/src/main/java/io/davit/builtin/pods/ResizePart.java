@@ -3,9 +3,7 @@ package io.davit.builtin.pods;
 import io.davit.builtin.rules.Field;
 import io.davit.builtin.rules.Fill;
 import io.davit.builtin.rules.Rules;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The resources of a running pod's containers, and what a change of them costs. */
@@ -18,17 +16,24 @@ record ResizePart() implements PodPartStrategy.Part {
         ObjectNode asked = pod.deepCopy();
         PodPartStrategy.restore(pod, old);
         for (String list : LISTS) {
-            Map<String, ObjectNode> byName = new HashMap<>();
-            Fill.objects(pod.path("spec"), list)
-                    .forEach(container -> byName.put(container.path("name").asString(""), container));
-            for (ObjectNode container : Fill.objects(asked.path("spec"), list)) {
-                ObjectNode kept = byName.get(container.path("name").asString(""));
-                if (kept != null) {
-                    Fill.keep("resources", kept, container);
-                    Fill.keep("resizePolicy", kept, container);
-                }
+            List<ObjectNode> kept = Fill.objects(pod.path("spec"), list);
+            List<ObjectNode> resized = Fill.objects(asked.path("spec"), list);
+            if (!names(kept).equals(names(resized))) {
+                // Validation rejects it.
+                Fill.keep(list, Fill.object(pod, "spec"), Fill.existing(asked, "spec"));
+                continue;
+            }
+            for (int i = 0; i < kept.size(); i++) {
+                Fill.keep("resources", kept.get(i), resized.get(i));
+                Fill.keep("resizePolicy", kept.get(i), resized.get(i));
             }
         }
+    }
+
+    private static List<String> names(List<ObjectNode> containers) {
+        return containers.stream()
+                .map(container -> container.path("name").asString(""))
+                .toList();
     }
 
     @Override

@@ -291,7 +291,10 @@ public final class ServiceAllocation {
             // No port at all: the rules say so.
             return;
         }
-        boolean kept = old != null && ServiceHoldings.of(old).ports().contains(wanted);
+        // Validation rejects a change of the port, so there is nothing to allocate for one.
+        boolean kept = old != null
+                && (ServiceFields.needsHealthCheckPort(old)
+                        || ServiceHoldings.of(old).ports().contains(wanted));
         if (wanted == 0) {
             specNode().put("healthCheckNodePort", ranges.takePort());
         } else if (!kept) {

@@ -3,7 +3,6 @@ package io.davit.builtin.services;
 import io.davit.builtin.rules.Field;
 import io.davit.builtin.rules.Same;
 import java.util.List;
-import java.util.Set;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Answers which fields are used by which type of Service. */
@@ -26,7 +25,12 @@ final class ServiceFields {
     }
 
     static boolean needsClusterIp(ObjectNode service) {
-        return Set.of(CLUSTER_IP, NODE_PORT, LOAD_BALANCER).contains(type(service));
+        return !type(service).equals(EXTERNAL_NAME);
+    }
+
+    /** A load balancer may have node ports even if none are allocated for it. */
+    static boolean allowsNodePorts(ObjectNode service) {
+        return type(service).equals(NODE_PORT) || type(service).equals(LOAD_BALANCER);
     }
 
     static boolean needsNodePorts(ObjectNode service) {

@@ -113,7 +113,7 @@ final class ServiceRules {
 
     private void external() {
         for (String field : List.of("clusterIPs", "ipFamilies", "ipFamilyPolicy")) {
-            if (!spec.get(field).isZero()) {
+            if (spec.get(field).size() > 0 || spec.get(field).value().isString()) {
                 rules.forbidden(spec.get(field), "may not be set for ExternalName services");
             }
         }

@@ -61,6 +61,12 @@ final class ServiceStrategy extends KindStrategy implements HiddenFields {
             errors.invalid(now.path(), now.shown(), "may not change once set");
         }
         new ServiceRules(object, errors).balancerClass();
+        if (ServiceFields.needsHealthCheckPort(old)
+                && ServiceFields.needsHealthCheckPort(object)
+                && !ServiceFields.same("healthCheckNodePort", object, old)) {
+            errors.forbidden(
+                    ServiceFields.spec(object).get("healthCheckNodePort").path(), "field is immutable");
+        }
         validate(object, errors);
     }
 
@@ -89,6 +95,13 @@ final class ServiceStrategy extends KindStrategy implements HiddenFields {
         Addresses.addressWarning(balancer.path().toString(), balancer.text()).forEach(warn);
         for (Field range : spec.get("loadBalancerSourceRanges").items()) {
             Addresses.blockWarning(range.path().toString(), range.text()).forEach(warn);
+        }
+        boolean external = spec.get("type").is(ServiceFields.EXTERNAL_NAME);
+        if (external && spec.get("externalIPs").size() > 0) {
+            warn.accept("spec.externalIPs is ignored when spec.type is \"ExternalName\"");
+        }
+        if (!external && !spec.get("externalName").isZero()) {
+            warn.accept("spec.externalName is ignored when spec.type is not \"ExternalName\"");
         }
     }
 

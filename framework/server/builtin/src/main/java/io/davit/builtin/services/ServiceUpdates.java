@@ -112,8 +112,12 @@ final class ServiceUpdates {
             dropIfSame("ipFamilyPolicy", service, old);
             dropIfSame("internalTrafficPolicy", service, old);
         }
-        boolean portsGone = ServiceFields.needsNodePorts(old) && !ServiceFields.needsNodePorts(service);
-        if (portsGone && nodePorts(spec).equals(nodePorts(Fill.object(old, "spec")))) {
+        if (!ServiceFields.needsClusterIp(old)) {
+            // Earlier releases stored an empty policy here.
+            dropIfSame("ipFamilyPolicy", service, old);
+        }
+        boolean portsGone = ServiceFields.allowsNodePorts(old) && !ServiceFields.allowsNodePorts(service);
+        if (portsGone && nodePorts(Fill.object(old, "spec")).containsAll(nodePorts(spec))) {
             Fill.objects(spec, "ports").forEach(port -> port.remove("nodePort"));
         }
         if (ServiceFields.needsHealthCheckPort(old) && !ServiceFields.needsHealthCheckPort(service)) {

@@ -105,17 +105,20 @@ final class PersistentVolumeClaimStrategy extends KindStrategy implements Comple
             Fill.keep("storageClassName", earlier, spec);
         }
         ObjectNode requests = Fill.existing(Fill.existing(spec, "resources"), "requests");
-        if (Field.of(object).get("status", "phase").is("Bound") && requests != null) {
+        boolean bound = Field.of(object).get("status", "phase").is("Bound");
+        if (bound && requests != null) {
             Fill.keep("storage", requests, Fill.existing(Fill.existing(earlier, "resources"), "requests"));
         }
-        Fill.keep("volumeAttributesClassName", spec, earlier);
+        if (bound) {
+            Fill.keep("volumeAttributesClassName", spec, earlier);
+        }
         if (!Field.of(spec).same(Field.of(earlier))) {
             String difference = Shown.difference("PersistentVolumeClaimSpec", earlier, spec);
             errors.forbidden(FieldPath.of("spec"), IMMUTABLE + difference);
         }
         size(object, old, errors);
         Rules.into(errors).immutable(now.get("volumeMode").as(FieldPath.of("volumeMode")), before.get("volumeMode"));
-        VolumeClasses.checkChange(now, before, errors);
+        VolumeClasses.checkClaimChange(now, Field.of(old), errors);
     }
 
     private static void classAnnotation(ObjectNode object, ObjectNode old, FieldErrors errors) {
@@ -163,7 +166,7 @@ final class PersistentVolumeClaimStrategy extends KindStrategy implements Comple
             return false;
         }
         List<String> wrong = Labels.key(name);
-        wrong.forEach(each -> rules.errors().invalid(map.path().key(name), name, each));
+        wrong.forEach(each -> rules.errors().invalid(map.path(), name, each));
         return wrong.isEmpty();
     }
 

@@ -101,10 +101,11 @@ final class PersistentVolumeRules {
         } else {
             StorageRules.className(storageClass, rules);
         }
-        if (inline) {
-            notInline("volumeMode");
-        } else {
-            StorageRules.volumeMode(spec.get("volumeMode"), rules);
+        Field mode = spec.get("volumeMode");
+        if (!inline) {
+            StorageRules.volumeMode(mode, rules);
+        } else if (!mode.isZero() && !mode.is("Filesystem")) {
+            rules.forbidden(mode, "may not specify volumeMode other than Filesystem in the context of inline volumes");
         }
         Field attributes = spec.get("volumeAttributesClassName");
         if (attributes.isPresent()) {

@@ -36,6 +36,11 @@ final class PersistentVolumeSources {
 
     private PersistentVolumeSources() {}
 
+    /** Whether two specs have the same volume source. An empty map or list equals none. */
+    static boolean same(Field spec, Field other) {
+        return TYPES.stream().allMatch(type -> spec.get(type).same(other.get(type)));
+    }
+
     static void check(Field spec, Rules rules) {
         boolean found = false;
         for (String type : TYPES) {

@@ -76,15 +76,26 @@ final class PersistentVolumeStrategy extends KindStrategy {
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
         new PersistentVolumeRules(Field.of(object).get("spec"), false, Rules.into(errors)).check();
+        requireCsiForAttributesClass(Field.of(object).get("spec"), errors);
+    }
+
+    private static void requireCsiForAttributesClass(Field spec, FieldErrors errors) {
+        if (spec.get("volumeAttributesClassName").isPresent() && spec.get("csi").isAbsent()) {
+            errors.required(spec.get("csi").path(), "has to be specified when using volumeAttributesClassName");
+        }
     }
 
     @Override
     public void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
-        // upstream looks at the whole twice
-        validate(object, errors);
-        validate(object, errors);
         Field now = Field.of(object).get("spec");
         Field before = Field.of(old).get("spec");
+        // kube-apiserver validates the spec twice, and reports each error twice.
+        for (int i = 0; i < 2; i++) {
+            new PersistentVolumeRules(now, false, Rules.into(errors)).check();
+            if (!now.get("volumeAttributesClassName").same(before.get("volumeAttributesClassName"))) {
+                requireCsiForAttributesClass(now, errors);
+            }
+        }
         source(now, before, errors);
         Rules.into(errors).immutable(now.get("volumeMode").as(FieldPath.of("volumeMode")), before.get("volumeMode"));
         Field affinity = now.get("nodeAffinity");
@@ -97,7 +108,7 @@ final class PersistentVolumeStrategy extends KindStrategy {
                     affinity.isAbsent() ? null : Shown.of("VolumeNodeAffinity", affinity.value()),
                     "field is immutable, except for updating from beta label to GA");
         }
-        VolumeClasses.checkChange(now, before, errors);
+        VolumeClasses.checkVolumeChange(now, before, errors);
     }
 
     private static void source(Field now, Field before, FieldErrors errors) {
@@ -108,8 +119,8 @@ final class PersistentVolumeStrategy extends KindStrategy {
                 && before.get("csi").isPresent()) {
             kept.remove(GROWING);
         }
-        String difference = Shown.difference("PersistentVolumeSource", before.value(), spec);
-        if (!difference.isEmpty()) {
+        if (!PersistentVolumeSources.same(Field.of(spec), before)) {
+            String difference = Shown.difference("PersistentVolumeSource", before.value(), spec);
             errors.forbidden(
                     FieldPath.of("spec", "persistentvolumesource"),
                     "spec.persistentvolumesource is immutable after creation\n" + difference);

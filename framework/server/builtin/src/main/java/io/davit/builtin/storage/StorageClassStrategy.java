@@ -36,12 +36,10 @@ final class StorageClassStrategy extends KindStrategy {
         Rules rules = Rules.into(errors);
         StorageRules.provisioner(storageClass.get("provisioner"), rules);
         StorageRules.parameters(storageClass.get("parameters"), rules);
-        if (storageClass.get("reclaimPolicy").isPresent()) {
+        if (!storageClass.get("reclaimPolicy").isZero()) {
             rules.oneOf(storageClass.get("reclaimPolicy"), "Delete", "Retain");
         }
-        if (rules.needed(storageClass.get("volumeBindingMode"))) {
-            rules.oneOf(storageClass.get("volumeBindingMode"), "Immediate", "WaitForFirstConsumer");
-        }
+        rules.oneOf(storageClass.get("volumeBindingMode"), "Immediate", "WaitForFirstConsumer");
         topologies(storageClass.get("allowedTopologies"), rules);
     }
 

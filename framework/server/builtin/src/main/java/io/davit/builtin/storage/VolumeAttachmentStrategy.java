@@ -8,7 +8,6 @@ import io.davit.model.error.FieldErrors;
 import io.davit.model.json.Json;
 import io.davit.model.name.Names;
 import java.util.List;
-import java.util.Locale;
 import tools.jackson.databind.node.ObjectNode;
 
 /** VolumeAttachments: the spec is immutable. */
@@ -30,12 +29,7 @@ final class VolumeAttachmentStrategy extends KindStrategy {
     public void validate(ObjectNode object, FieldErrors errors) {
         Field spec = Field.of(object).get("spec");
         Rules rules = Rules.into(errors);
-        Field attacher = spec.get("attacher");
-        if (rules.needed(attacher)) {
-            rules.tooLong(attacher, Names.LABEL_MAX);
-            Names.dns1123Subdomain(attacher.text().toLowerCase(Locale.ROOT))
-                    .forEach(wrong -> rules.invalid(attacher, wrong));
-        }
+        StorageRules.driverName(spec.get("attacher"), rules);
         source(spec.get("source"), rules);
         rules.text(spec.get("nodeName"), Names::dns1123Subdomain);
         status(Field.of(object).get("status"), rules);
@@ -70,8 +64,11 @@ final class VolumeAttachmentStrategy extends KindStrategy {
 
     @Override
     public void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
-        validate(object, errors);
         Field now = Field.of(object).get("spec");
+        Rules rules = Rules.into(errors);
+        rules.needed(now.get("attacher"));
+        source(now.get("source"), rules);
+        rules.text(now.get("nodeName"), Names::dns1123Subdomain);
         if (!now.same(Field.of(old).get("spec"))) {
             errors.invalid(now.path(), Shown.of("VolumeAttachmentSpec", now.value()), "field is immutable");
         }
@@ -79,6 +76,14 @@ final class VolumeAttachmentStrategy extends KindStrategy {
 
     @Override
     protected void validateStatus(ObjectNode object, ObjectNode old, FieldErrors errors) {
-        status(Field.of(object).get("status"), Rules.into(errors));
+        Field status = Field.of(object).get("status");
+        Rules rules = Rules.into(errors);
+        status(status, rules);
+        for (String error : List.of("attachError", "detachError")) {
+            Field code = status.get(error, "errorCode");
+            if (code.number() < 0 && !code.same(Field.of(old).get("status", error, "errorCode"))) {
+                rules.invalid(code, "must be between 0 and " + Integer.MAX_VALUE + ", inclusive");
+            }
+        }
     }
 }

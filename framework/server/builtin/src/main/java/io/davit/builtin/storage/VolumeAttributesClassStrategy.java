@@ -28,6 +28,7 @@ final class VolumeAttributesClassStrategy extends KindStrategy {
 
     @Override
     public void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
+        validate(object, errors);
         for (String field : List.of("driverName", "parameters")) {
             Field now = Field.of(object).get(field);
             if (!now.same(Field.of(old).get(field))) {

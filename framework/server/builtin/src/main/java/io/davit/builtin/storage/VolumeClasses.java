@@ -13,16 +13,24 @@ final class VolumeClasses {
 
     private VolumeClasses() {}
 
-    /** A class of attributes, once chosen, can be exchanged but not taken away. */
-    static void checkChange(Field spec, Field before, FieldErrors errors) {
-        Field now = spec.get("volumeAttributesClassName");
-        if (before.get("volumeAttributesClassName").isZero()) {
-            return;
+    /** The VolumeAttributesClass of a volume can be replaced but not removed. */
+    static void checkVolumeChange(Field spec, Field before, FieldErrors errors) {
+        Field name = spec.get("volumeAttributesClassName");
+        if (name.isAbsent() && !before.get("volumeAttributesClassName").isZero()) {
+            errors.forbidden(name.path(), "update from non-nil value to nil is forbidden");
         }
-        if (now.isAbsent()) {
-            errors.forbidden(now.path(), "update from non-nil value to nil is forbidden");
-        } else if (now.isZero()) {
-            errors.forbidden(now.path(), "update from non-nil value to an empty string is forbidden");
+    }
+
+    /** That of a claim can be removed until one has been applied. */
+    static void checkClaimChange(Field spec, Field oldClaim, FieldErrors errors) {
+        Field name = spec.get("volumeAttributesClassName");
+        boolean applied =
+                oldClaim.get("status", "currentVolumeAttributesClassName").isPresent();
+        if (applied && name.isZero() && !name.same(oldClaim.get("spec", "volumeAttributesClassName"))) {
+            errors.forbidden(
+                    name.path(),
+                    "update to %s is forbidden when status.currentVolumeAttributesClassName is not nil"
+                            .formatted(name.isAbsent() ? "nil" : "empty string"));
         }
     }
 

@@ -63,8 +63,8 @@ final class StatefulSetStrategy extends KindStrategy {
         Fill.number(spec, "replicas", 1);
         Fill.number(spec, "revisionHistoryLimit", 10);
         for (ObjectNode claim : Fill.objects(spec, "volumeClaimTemplates")) {
-            Fill.text(claim, "apiVersion", "v1");
-            Fill.text(claim, "kind", "PersistentVolumeClaim");
+            claim.put("apiVersion", "v1");
+            claim.put("kind", "PersistentVolumeClaim");
             Fill.pointer(Fill.object(claim, "spec"), "volumeMode", "Filesystem");
             Fill.text(Fill.object(claim, "status"), "phase", "Pending");
         }
@@ -96,10 +96,21 @@ final class StatefulSetStrategy extends KindStrategy {
     @Override
     protected void updated(ObjectNode object, ObjectNode old) {
         AlphaFields.dropFromTemplate(object, old);
+        keepClaimTypes(object, old);
         boolean used = WorkloadRules.isSet(
                 old.path("spec").path("updateStrategy").path("rollingUpdate").get("maxUnavailable"));
         if (!used) {
             dropUnavailable(object);
+        }
+    }
+
+    /** Earlier releases stored whatever type a claim template named, and the templates are immutable. */
+    private static void keepClaimTypes(ObjectNode object, ObjectNode old) {
+        List<ObjectNode> claims = Fill.objects(object.get("spec"), "volumeClaimTemplates");
+        List<ObjectNode> stored = Fill.objects(old.get("spec"), "volumeClaimTemplates");
+        for (int i = 0; i < Math.min(claims.size(), stored.size()); i++) {
+            Fill.keep("apiVersion", claims.get(i), stored.get(i));
+            Fill.keep("kind", claims.get(i), stored.get(i));
         }
     }
 

@@ -105,7 +105,7 @@ public final class Priority implements AdmissionPlugin {
         }
         spec.put("priority", priority);
         String sentPolicy = spec.path("preemptionPolicy").asString("");
-        if (!sentPolicy.isEmpty() && !sentPolicy.equals(policy)) {
+        if (spec.hasNonNull("preemptionPolicy") && !sentPolicy.equals(policy)) {
             throw refuse(
                     attributes,
                     "the string value of PreemptionPolicy (" + sentPolicy + ") must not be provided in pod spec;"

@@ -219,7 +219,8 @@ final class Update extends WriteSteps {
 
     Written answer(long revision) {
         byte[] json;
-        if (unchanged) {
+        // kube-apiserver drops selfLink in its storage layer, which a dry run does not reach.
+        if (unchanged && !(options.dryRun() && object.path("metadata").has("selfLink"))) {
             json = served.bytes(current);
         } else if (options.dryRun()) {
             json = Answers.unstored(served, object, bytes, Long.toString(revision));
