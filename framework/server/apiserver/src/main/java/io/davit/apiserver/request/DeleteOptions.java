@@ -6,6 +6,7 @@ import io.davit.model.error.ApiException;
 import io.davit.model.error.FieldErrors;
 import io.davit.model.error.FieldPath;
 import io.davit.model.json.Json;
+import io.davit.registry.write.DeleteRequest;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
@@ -109,13 +110,7 @@ public record DeleteOptions(
             @Nullable String resourceVersion,
             boolean ignoreReadError) {
         FieldErrors errors = new FieldErrors();
-        FieldPath path = FieldPath.of("propagationPolicy");
-        if (policy != null && orphan != null) {
-            errors.invalid(path, policy, "orphanDependents and deletionPropagation cannot be both set");
-        }
-        if (policy != null && !List.of("Foreground", "Background", "Orphan").contains(policy)) {
-            errors.notSupported(path, policy, List.of("Foreground", "Background", "Orphan", "nil"));
-        }
+        DeleteRequest.validatePropagation(policy, orphan != null, errors);
         boolean more = !dryRun.isEmpty() || grace != null || policy != null || orphan != null;
         if (ignoreReadError && (more || uid != null || resourceVersion != null)) {
             errors.invalid(FieldPath.of(IGNORE_READ_ERROR), true, "cannot be set together with other options");

@@ -93,6 +93,16 @@ public final class MetaRules {
         }
     }
 
+    /** Validates the metadata of a Scale. Its name and namespace are those of an existing object. */
+    public static void validateScale(Meta meta, FieldErrors errors) {
+        checkPrefix(meta, Names.dns1123Subdomain(meta.generateName() + "a"), errors);
+        if (meta.generation() < 0) {
+            errors.invalid(METADATA.child("generation"), meta.generation(), "must be greater than or equal to 0");
+        }
+        validateContent(meta, errors);
+        validateKnownFinalizers(meta, errors);
+    }
+
     private static void checkPrefix(Meta meta, List<String> problems, FieldErrors errors) {
         if (!meta.generateName().isEmpty()) {
             problems.forEach(problem -> errors.invalid(METADATA.child("generateName"), meta.generateName(), problem));

@@ -66,10 +66,7 @@ public final class Binding {
         if (!pods.name().isEmpty() && !meta.name().equals(pods.name())) {
             throw ApiException.badRequest("name in URL does not match name in Binding object");
         }
-        if (!meta.namespace().isEmpty() && !meta.namespace().equals(pods.namespace())) {
-            throw ApiException.badRequest(
-                    "the namespace of the provided object does not match the namespace sent on the request");
-        }
+        BodyNamespace.requireMatch(pods, binding);
         validate(binding);
         admission.validate(attributes);
         requireName(meta.name());
@@ -101,15 +98,12 @@ public final class Binding {
         if (!kind.isEmpty() && !kind.equals("Node")) {
             errors.notSupported(FieldPath.of("target", "kind"), kind, List.of("Node", "<empty>"));
         }
-        boolean nameless = target.path("name").asString("").isEmpty();
-        if (nameless) {
+        if (target.path("name").asString("").isEmpty()) {
             errors.required(FieldPath.of("target", "name"), "");
         }
         if (!errors.isEmpty()) {
-            throw nameless
-                    ? ApiException.invalid(
-                            KIND.group(), KIND.kind(), Meta.of(binding).name(), errors.causes())
-                    : ApiException.unexplained(errors.causes());
+            throw ApiException.invalid(
+                    KIND.group(), KIND.kind(), Meta.of(binding).name(), errors.causes());
         }
     }
 

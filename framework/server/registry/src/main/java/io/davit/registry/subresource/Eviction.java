@@ -6,6 +6,8 @@ import io.davit.model.GroupVersionResource;
 import io.davit.model.error.ApiException;
 import io.davit.model.error.Cause;
 import io.davit.model.error.Details;
+import io.davit.model.error.FieldErrors;
+import io.davit.model.error.FieldPath;
 import io.davit.model.error.Reason;
 import io.davit.model.json.Json;
 import io.davit.model.meta.Meta;
@@ -31,6 +33,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -46,6 +49,7 @@ public final class Eviction {
     private static final GroupVersionResource BUDGETS =
             new GroupVersionResource("policy", "v1", "poddisruptionbudgets");
     private static final String REFUSED = "Cannot evict pod as it would violate the pod's disruption budget.";
+    private static final String IGNORE_READ_ERROR = "ignoreStoreReadErrorWithClusterBreakingPotential";
     private static final Set<String> OVER = Set.of("Succeeded", "Failed", "Pending");
 
     private final AdmissionChain admission;
@@ -72,6 +76,7 @@ public final class Eviction {
         var decoded = body.read(codec());
         Strictness.apply(KIND, new Decoded(decoded.object(), decoded.warnings(), decoded.strictError()), options);
         ObjectNode eviction = decoded.object();
+        BodyNamespace.requireMatch(pod, eviction);
         Attributes attributes = options.attributes(Operation.CREATE, pod, eviction, null);
         admission.admit(attributes);
         if (!Meta.of(eviction).name().equals(pod.name())) {
@@ -79,6 +84,7 @@ public final class Eviction {
         }
         admission.validate(attributes);
         JsonNode asked = eviction.path("deleteOptions");
+        validate(asked);
         boolean dryRun = options.dryRun() || asked.path("dryRun").size() > 0;
         WriteOptions as = options.unmanaged().dryRun(dryRun);
         Target main = Target.of(pod.served(), pod.namespace(), pod.name());
@@ -201,13 +207,38 @@ public final class Eviction {
         return pod;
     }
 
+    private static void validate(JsonNode options) {
+        FieldErrors errors = new FieldErrors();
+        if (options.path(IGNORE_READ_ERROR).asBoolean(false)) {
+            errors.invalid(
+                    FieldPath.of("deleteOptions", IGNORE_READ_ERROR),
+                    true,
+                    "can not be set for pod eviction, try after removing the option");
+        }
+        DeleteRequest.validatePropagation(policy(options), options.hasNonNull("orphanDependents"), errors);
+        for (JsonNode mode : options.path("dryRun")) {
+            if (!mode.asString("").equals("All")) {
+                errors.notSupported(FieldPath.of("dryRun"), mode.asString(""), List.of("All"));
+            }
+        }
+        if (!errors.isEmpty()) {
+            throw ApiException.invalid("meta.k8s.io", "DeleteOptions", "", errors.causes());
+        }
+    }
+
+    private static @Nullable String policy(JsonNode options) {
+        return options.hasNonNull("propagationPolicy")
+                ? options.path("propagationPolicy").asString("")
+                : null;
+    }
+
     private static DeleteRequest deletion(JsonNode asked) {
         JsonNode grace = asked.path("gracePeriodSeconds");
-        String policy = asked.path("propagationPolicy").asString("");
+        String policy = asked.path("orphanDependents").asBoolean(false) ? "Orphan" : policy(asked);
         JsonNode preconditions = asked.path("preconditions");
         return new DeleteRequest(
                 grace.isNumber() ? grace.longValue() : null,
-                policy.isEmpty() ? null : DeleteRequest.Propagation.valueOf(policy.toUpperCase(Locale.ROOT)),
+                policy == null ? null : DeleteRequest.Propagation.valueOf(policy.toUpperCase(Locale.ROOT)),
                 new Precondition(
                         preconditions.path("uid").asString(""),
                         preconditions.path("resourceVersion").asString("")));

@@ -17,6 +17,7 @@ import io.davit.patch.managed.SingleVersion;
 import io.davit.patch.managed.Versions;
 import io.davit.patch.typed.Type;
 import io.davit.registry.cache.CachedObject;
+import io.davit.registry.meta.MetaRules;
 import io.davit.registry.request.Target;
 import io.davit.registry.resource.Body;
 import io.davit.registry.resource.Catalog;
@@ -185,6 +186,14 @@ public final class Scales {
         ObjectNode before = Scale.of(object, paths, false);
         Meta.of(before).node().set("managedFields", owners.ofScale());
         ObjectNode scale = change.apply(before.deepCopy());
+        BodyNamespace.requireMatch(target, scale);
+        if (!target.served().definition().custom()) {
+            FieldErrors errors = new FieldErrors();
+            MetaRules.validateScale(Meta.of(scale), errors);
+            if (!errors.isEmpty()) {
+                throw ApiException.invalid(KIND.group(), KIND.kind(), target.name(), errors.causes());
+            }
+        }
         if (!options.fieldManager().isEmpty()) {
             Manager updater = Manager.updater(options.fieldManager(), KIND.apiVersion(), target.subresource());
             ManagedFields.update(before, scale, VERSION, updater, writer.now());

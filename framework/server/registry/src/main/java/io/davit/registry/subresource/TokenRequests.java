@@ -74,10 +74,8 @@ public final class TokenRequests {
         Strictness.apply(KIND, new Decoded(decoded.object(), decoded.warnings(), decoded.strictError()), options);
         ObjectNode request = decoded.object();
         Meta meta = Meta.of(request);
-        if (!meta.namespace().isEmpty() && !meta.namespace().equals(account.namespace())) {
-            throw ApiException.badRequest(
-                    "the namespace of the provided object does not match the namespace sent on the request");
-        }
+        BodyNamespace.requireMatch(account, request);
+        meta.node().removeIf(field -> field.isContainer() && field.isEmpty());
         Attributes attributes = options.attributes(Operation.CREATE, account, request, null);
         admission.admit(attributes);
         Named owner = owner(account, meta);

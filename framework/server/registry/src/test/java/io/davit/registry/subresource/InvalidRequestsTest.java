@@ -1,0 +1,100 @@
+package io.davit.registry.subresource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.davit.model.error.ApiException;
+import io.davit.registry.LocalRegistry;
+import io.davit.registry.request.Target;
+import io.davit.registry.resource.Body;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Invalid requests are client errors, and change nothing. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class InvalidRequestsTest {
+
+    private static final String POD_SPEC = "{'containers':[{'name':'c','image':'i'}]}";
+
+    private final LocalRegistry local = new LocalRegistry();
+    private final Target pod = local.target("v1/pods", "default", "a");
+    private final Target controller = local.target("v1/replicationcontrollers", "default", "a");
+
+    @BeforeAll
+    void create() {
+        local.create(pod.named(""), "{'metadata':{'name':'a'},'spec':%s}".formatted(POD_SPEC));
+        local.create(
+                controller.named(""),
+                "{'metadata':{'name':'a'},'spec':{'template':{'metadata':{'labels':{'a':'b'}},'spec':%s}}}"
+                        .formatted(POD_SPEC));
+    }
+
+    @AfterAll
+    void close() {
+        local.close();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            binding  | 'name':'a'                    | 'target':{'kind':'Pod','name':'n'}            | 422 | target.kind: Unsupported value
+            eviction | 'name':'a','namespace':'b'    | 'deleteOptions':{}                            | 400 | does not match the namespace
+            eviction | 'name':'a'                    | 'deleteOptions':{'propagationPolicy':'Other'} | 422 | propagationPolicy: Unsupported value
+            eviction | 'name':'a'                    | 'deleteOptions':{'dryRun':['Some']}           | 422 | dryRun: Unsupported value
+            eviction | 'name':'a'                    | 'deleteOptions':{'ignoreStoreReadErrorWithClusterBreakingPotential':true} | 422 | for pod eviction
+            scale    | 'name':'a','namespace':'b'    | 'spec':{'replicas':2}                         | 400 | does not match the namespace
+            scale    | 'name':'a','labels':{'!':'a'} | 'spec':{'replicas':2}                         | 422 | metadata.labels: Invalid value
+            """)
+    void rejects(String subresource, String metadata, String fields, int code, String message) {
+        Target owner = subresource.equals("scale") ? controller : pod;
+        Target target = new Target(owner.served(), "default", "a", subresource);
+        Body body = Body.of(LocalRegistry.parsed("{'metadata':{%s},%s}".formatted(metadata, fields)));
+        var before = local.get(owner);
+
+        assertThatThrownBy(() -> {
+                    switch (subresource) {
+                        case "binding" -> local.registry().binding().bind(target, pod, body, local.options(""));
+                        case "eviction" -> local.registry().eviction().evict(target, body, local.options(""));
+                        default -> local.registry().scales().replace(target, body, local.options(""));
+                    }
+                })
+                .hasMessageContaining(message)
+                .isInstanceOfSatisfying(
+                        ApiException.class, e -> assertThat(e.code()).isEqualTo(code));
+        assertThat(local.get(owner)).isEqualTo(before);
+    }
+
+    @Test
+    void rejectsAnAllocationWithAdminAccessInAnUnlabeledNamespace() {
+        Target claims = local.target("resource.k8s.io/v1/resourceclaims", "default", "");
+        local.create(
+                claims,
+                "{'metadata':{'name':'a'},'spec':{'devices':{'requests':[{'name':'a','exactly':{'deviceClassName':'a'}}]}}}");
+
+        assertThatThrownBy(() -> local.patch(new Target(claims.served(), "default", "a", "status"), """
+                        {'status':{'allocation':{'devices':{'results':[{'request':'a','driver':'a','pool':'a','device':'a','adminAccess':true}]}}}}"""))
+                .hasMessageContaining("status.allocation.devices.results[0].adminAccess: Forbidden");
+    }
+
+    @Test
+    void rejectsAnEmptyPreemptionPolicy() {
+        assertThatThrownBy(
+                        () -> local.create(
+                                pod.named(""),
+                                "{'metadata':{'name':'b'},'spec':{'preemptionPolicy':'','containers':[{'name':'c','image':'i'}]}}"))
+                .hasMessageContaining("PreemptionPolicy () must not be provided");
+    }
+
+    @Test
+    void rejectsAnEmptyKeywordAtTheRootOfASchemaWithStatus() {
+        assertThatThrownBy(() ->
+                        local.create(local.target("apiextensions.k8s.io/v1/customresourcedefinitions", "", ""), """
+                        {'metadata':{'name':'as.example.com'},'spec':{'group':'example.com','scope':'Cluster','names':{'plural':'as','kind':'A'},
+                         'versions':[{'name':'v1','served':true,'storage':true,'subresources':{'status':{}},
+                                      'schema':{'openAPIV3Schema':{'type':'object','not':{}}}}]}}"""))
+                .hasMessageContaining("fields are allowed at the root of the schema");
+    }
+}
