@@ -1,10 +1,14 @@
 package io.davit.apiserver.security;
 
 import io.davit.apiserver.local.LocalRequest;
+import io.davit.model.GroupResource;
 import io.davit.model.error.ApiException;
 import io.davit.model.json.Json;
+import io.davit.model.name.Names;
 import io.davit.rbac.Action;
 import io.davit.rbac.Authorizer;
+import io.davit.rbac.Decision;
+import io.davit.rbac.Refusal;
 import io.davit.rbac.User;
 import io.davit.registry.request.Caller;
 import io.netty.util.AsciiString;
@@ -16,6 +20,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.server.reactive.ServerHttpRequest;
 import org.springframework.http.server.reactive.ServerHttpRequestDecorator;
@@ -32,6 +37,9 @@ final class Impersonation {
     private static final String EXTRA = "extra-";
     private static final String AUTHENTICATION = "authentication.k8s.io";
     private static final String ACCOUNT = "system:serviceaccount:";
+    private static final String ASSOCIATED_NODE = "associated-node";
+    private static final String NODE_NAME = "authentication.kubernetes.io/node-name";
+    private static final String MASTERS = "system:masters";
     private static final String ANONYMOUS = "system:anonymous";
     private static final String AUTHENTICATED = "system:authenticated";
     private static final String UNAUTHENTICATED = "system:unauthenticated";
@@ -75,8 +83,7 @@ final class Impersonation {
             }
             throw ApiException.badRequest("requested " + shown(wanted) + " without impersonating a user name");
         }
-        require(known, wanted, action);
-        return complete(wanted);
+        return complete(authorize(known, wanted, action));
     }
 
     private static Caller read(HttpHeaders headers) {
@@ -116,35 +123,100 @@ final class Impersonation {
     }
 
     /**
-     * Either the verb {@code impersonate} for all that is wanted, which allows every action, or the right to do just this action as such a
-     * somebody. A refusal speaks of the latter.
+     * Returns the identity to impersonate. The verb {@code impersonate} on each of its attributes allows every request; constrained
+     * impersonation (KEP-5284) allows single ones. A denial is about the constrained mode, unless none applies or the caller may
+     * impersonate the user name and lacks only another attribute.
      */
-    private void require(Caller known, Caller wanted, Action action) {
-        boolean free = parts(wanted, "", "impersonate").stream()
-                .allMatch(part -> authorizer.decide(known, part).allowed());
-        if (free) {
-            return;
+    private Caller authorize(Caller known, Caller wanted, Action action) {
+        List<Action> attributes = parts(wanted, "", "impersonate");
+        Denial reported = firstDenial(known, attributes);
+        if (reported == null) {
+            return wanted;
         }
-        String mode = mode(wanted.name());
-        authorizer.require(known, action.withVerb("impersonate-on:" + mode + ":" + action.verb()));
-        parts(wanted, AUTHENTICATION, "impersonate:" + mode).forEach(part -> authorizer.require(known, part));
+        for (String mode : modes(known, wanted)) {
+            Denial denial = firstDenial(known, constrained(mode, wanted, action));
+            if (denial == null) {
+                requireUnprivileged(wanted);
+                return isNode(wanted.name()) ? Caller.of(wanted.name(), "system:nodes") : wanted;
+            }
+            if (reported.action().equals(attributes.getFirst())) {
+                reported = denial;
+            }
+        }
+        throw Refusal.of(known, reported.action(), reported.decision());
     }
 
-    private static String mode(String name) {
-        if (name.startsWith(ACCOUNT)) {
-            return "serviceaccount";
+    private record Denial(Action action, Decision.Deny decision) {}
+
+    private @Nullable Denial firstDenial(Caller known, List<Action> actions) {
+        for (Action action : actions) {
+            if (authorizer.decide(known, action) instanceof Decision.Deny denied) {
+                return new Denial(action, denied);
+            }
         }
-        return name.startsWith(User.NODE) ? "arbitrary-node" : "user-info";
+        return null;
+    }
+
+    /** The constrained modes that apply. Those for nodes and service accounts allow nothing but the user name. */
+    private static List<String> modes(Caller known, Caller wanted) {
+        if (!isNode(wanted.name()) && !isServiceAccount(wanted.name())) {
+            return List.of("user-info");
+        }
+        if (!wanted.uid().isEmpty()
+                || !wanted.groups().isEmpty()
+                || !wanted.extra().isEmpty()) {
+            return List.of();
+        }
+        if (isServiceAccount(wanted.name())) {
+            return List.of("serviceaccount");
+        }
+        boolean associated = isServiceAccount(known.name())
+                && List.of(wanted.name().substring(User.NODE.length()))
+                        .equals(known.extra().get(NODE_NAME));
+        return associated ? List.of(ASSOCIATED_NODE, "arbitrary-node") : List.of("arbitrary-node");
+    }
+
+    private static List<Action> constrained(String mode, Caller wanted, Action action) {
+        List<Action> needed = new ArrayList<>();
+        needed.add(action.withVerb("impersonate-on:" + mode + ":" + action.verb()));
+        String verb = "impersonate:" + mode;
+        needed.addAll(
+                mode.equals(ASSOCIATED_NODE)
+                        ? List.of(new Action.OnResource(verb, AUTHENTICATION, "nodes", "", "", "*"))
+                        : parts(wanted, AUTHENTICATION, verb));
+        return needed;
+    }
+
+    private static void requireUnprivileged(Caller wanted) {
+        if (wanted.groups().contains(MASTERS)) {
+            throw ApiException.forbidden(
+                    new GroupResource(AUTHENTICATION, "groups"),
+                    MASTERS,
+                    "impersonating the system:masters group is not allowed");
+        }
+    }
+
+    private static boolean isNode(String name) {
+        return name.startsWith(User.NODE)
+                && Names.dns1123Subdomain(name.substring(User.NODE.length())).isEmpty();
+    }
+
+    private static boolean isServiceAccount(String name) {
+        String[] parts = name.split(":", -1);
+        return name.startsWith(ACCOUNT)
+                && parts.length == 4
+                && Names.dns1123Label(parts[2]).isEmpty()
+                && Names.dns1123Subdomain(parts[3]).isEmpty();
     }
 
     /** All that makes up the wanted identity, each as something that one may have a right to. */
     private static List<Action> parts(Caller wanted, String group, String verb) {
         List<Action> parts = new ArrayList<>();
         parts.add(named(wanted.name(), group, verb));
-        wanted.groups().forEach(each -> parts.add(new Action.OnResource(verb, group, "groups", "", "", each)));
         if (!wanted.uid().isEmpty()) {
             parts.add(new Action.OnResource(verb, AUTHENTICATION, "uids", "", "", wanted.uid()));
         }
+        wanted.groups().forEach(each -> parts.add(new Action.OnResource(verb, group, "groups", "", "", each)));
         wanted.extra()
                 .forEach((key, values) -> values.forEach(
                         value -> parts.add(new Action.OnResource(verb, AUTHENTICATION, "userextras", key, "", value))));
@@ -153,10 +225,10 @@ final class Impersonation {
 
     private static Action named(String name, String group, String verb) {
         String[] account = name.split(":", 4);
-        if (name.startsWith(ACCOUNT) && account.length == 4) {
+        if (isServiceAccount(name)) {
             return new Action.OnResource(verb, group, "serviceaccounts", "", account[2], account[3]);
         }
-        return name.startsWith(User.NODE) && group.equals(AUTHENTICATION)
+        return isNode(name) && group.equals(AUTHENTICATION)
                 ? new Action.OnResource(verb, group, "nodes", "", "", name.substring(User.NODE.length()))
                 : new Action.OnResource(verb, group, "users", "", "", name);
     }
@@ -165,7 +237,7 @@ final class Impersonation {
     private static Caller complete(Caller wanted) {
         List<String> groups = new ArrayList<>(wanted.groups());
         String[] account = wanted.name().split(":", 4);
-        if (groups.isEmpty() && wanted.name().startsWith(ACCOUNT) && account.length == 4) {
+        if (groups.isEmpty() && isServiceAccount(wanted.name())) {
             groups.addAll(Caller.serviceAccount(account[2], account[3]).groups());
         }
         boolean anonymous = wanted.name().equals(ANONYMOUS);

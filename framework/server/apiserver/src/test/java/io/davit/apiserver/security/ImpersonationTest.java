@@ -69,7 +69,9 @@ class ImpersonationTest {
         allow("", "users", "impersonate", "dave");
 
         assertThat(as(HELPDESK, dave).name()).isEqualTo("dave");
-        assertThatThrownBy(() -> as(HELPDESK, root)).hasMessageContaining("cannot impersonate-on");
+        assertThatThrownBy(() -> as(HELPDESK, root))
+                .hasMessageStartingWith(
+                        "groups \"system:masters\" is forbidden: User \"helpdesk\" cannot impersonate resource \"groups\"");
         assertThatThrownBy(() -> as(HELPDESK, Map.of("Impersonate-User", "eve")))
                 .hasMessageContaining("cannot impersonate-on");
     }
@@ -86,11 +88,52 @@ class ImpersonationTest {
                 .hasMessageContaining("cannot impersonate-on:arbitrary-node:list");
     }
 
+    @Test
+    void constrainedImpersonationExcludesSystemMasters() {
+        allow("authentication.k8s.io", "*", "impersonate:user-info", "");
+        allow("", "pods", "impersonate-on:user-info:list", "");
+
+        assertThatThrownBy(
+                        () -> as(HELPDESK, Map.of("Impersonate-User", "dave", "Impersonate-Group", "system:masters")))
+                .hasMessageContaining("impersonating the system:masters group is not allowed");
+    }
+
+    @Test
+    void constrainedImpersonationOfANodeTakesOnlyItsName() {
+        allow("authentication.k8s.io", "*", "impersonate:arbitrary-node", "");
+        allow("", "pods", "impersonate-on:arbitrary-node:list", "");
+
+        assertThat(as(HELPDESK, Map.of("Impersonate-User", "system:node:n")).groups())
+                .containsExactly("system:nodes", "system:authenticated");
+        assertThatThrownBy(() -> as(HELPDESK, Map.of("Impersonate-User", "system:node:n", "Impersonate-Group", "ops")))
+                .hasMessageStartingWith("users \"system:node:n\" is forbidden");
+    }
+
+    @Test
+    void aServiceAccountMayImpersonateTheNodeOfItsPod() {
+        Caller agent = new Caller(
+                "system:serviceaccount:shop:agent",
+                "",
+                List.of(),
+                Map.of("authentication.kubernetes.io/node-name", List.of("n")));
+        allow(agent.name(), "authentication.k8s.io", "nodes", "impersonate:associated-node", "");
+        allow(agent.name(), "", "pods", "impersonate-on:associated-node:list", "");
+
+        assertThat(as(agent, Map.of("Impersonate-User", "system:node:n")).name())
+                .isEqualTo("system:node:n");
+        assertThatThrownBy(() -> as(agent, Map.of("Impersonate-User", "system:node:m")))
+                .hasMessageContaining("cannot impersonate-on:arbitrary-node:list");
+    }
+
     private void allow(String group, String resource, String verb, String name) {
+        allow("helpdesk", group, resource, verb, name);
+    }
+
+    private void allow(String user, String group, String resource, String verb, String name) {
         RoleRef role = new RoleRef("", verb);
         List<String> names = name.isEmpty() ? List.of() : List.of(name);
         roles.role(role, List.of(new Rule(List.of(verb), List.of(group), List.of(resource), names, List.of())));
-        roles.binding(new Binding("", verb, role, List.of(new Subject.Person("helpdesk"))));
+        roles.binding(new Binding("", verb, role, List.of(new Subject.Person(user))));
     }
 
     private Caller as(Caller known, Map<String, String> sent) {
