@@ -28,9 +28,12 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -100,15 +103,15 @@ public final class AccountTokens implements TokenGrant.Issuer {
         }
     }
 
-    /** Whom the token stands for; null when it is valid no longer, or for none of these audiences. */
-    public @Nullable Caller caller(AccountToken token, Collection<String> audiences) {
-        Instant now = clock.instant();
-        boolean valid = token.audiences().stream().anyMatch(audiences::contains)
-                && now.isAfter(token.notBefore().minus(LEEWAY))
-                && now.isBefore(token.expires().plus(LEEWAY))
-                && lives("serviceaccounts", token.namespace(), token.account(), now)
-                && boundObjectLives(token, now);
-        if (!valid) {
+    /**
+     * Returns the service account that the token stands for, or null if the token is not valid for any of the audiences.
+     *
+     * @param rejections receives the reason why it is not, in the words of kube-apiserver
+     */
+    public @Nullable Caller caller(AccountToken token, Collection<String> audiences, Consumer<String> rejections) {
+        Optional<String> rejection = rejection(token, audiences, clock.instant());
+        if (rejection.isPresent()) {
+            rejections.accept(rejection.get());
             return null;
         }
         Caller account =
@@ -136,20 +139,62 @@ public final class AccountTokens implements TokenGrant.Issuer {
         }
     }
 
-    /** A pod's node is named for information only. */
-    private boolean boundObjectLives(AccountToken token, Instant now) {
-        return token.bound().entrySet().stream()
-                .filter(each -> !each.getKey().equals("node") || !token.bound().containsKey("pod"))
-                .allMatch(each -> lives(
-                        RESOURCES.getOrDefault(each.getKey(), ""),
-                        each.getKey().equals("node") ? "" : token.namespace(),
-                        each.getValue(),
-                        now));
+    private Optional<String> rejection(AccountToken token, Collection<String> audiences, Instant now) {
+        if (token.audiences().stream().noneMatch(audiences::contains)) {
+            return Optional.of("token audiences %s is invalid for the target audiences %s"
+                    .formatted(quoted(token.audiences()), quoted(audiences)));
+        }
+        if (!now.isAfter(token.notBefore().minus(LEEWAY))) {
+            return Optional.of("service account token is not valid yet");
+        }
+        if (!now.isBefore(token.expires().plus(LEEWAY))) {
+            return Optional.of("service account token has expired");
+        }
+        return accountRejection(token, now).or(() -> boundObjectRejection(token, now));
     }
 
-    private boolean lives(String resource, String namespace, Named object, Instant now) {
+    private Optional<String> accountRejection(AccountToken token, Instant now) {
+        Named account = token.account();
+        Life life = life("serviceaccounts", token.namespace(), account);
+        if (life == null) {
+            return Optional.of("serviceaccounts " + Json.quote(account.name()) + " not found");
+        }
+        if (!life.uid().equals(account.uid())) {
+            return Optional.of(
+                    "service account UID (%s) does not match claim (%s)".formatted(life.uid(), account.uid()));
+        }
+        return life.isOver(now)
+                ? Optional.of("service account %s/%s has been deleted".formatted(token.namespace(), account.name()))
+                : Optional.empty();
+    }
+
+    private Optional<String> boundObjectRejection(AccountToken token, Instant now) {
+        for (Map.Entry<String, Named> bound : token.bound().entrySet()) {
+            String kind = bound.getKey();
+            boolean node = kind.equals("node");
+            if (node && token.bound().containsKey("pod")) {
+                continue; // A pod's node is named for information only.
+            }
+            String claimed = bound.getValue().uid();
+            Life life = life(RESOURCES.getOrDefault(kind, ""), node ? "" : token.namespace(), bound.getValue());
+            if (life != null && !life.uid().equals(claimed)) {
+                return Optional.of("%s UID (%s) does not match service account %s ref claim (%s)"
+                        .formatted(kind, life.uid(), kind, claimed));
+            }
+            if (life == null || life.isOver(now)) {
+                return Optional.of("service account token has been invalidated");
+            }
+        }
+        return Optional.empty();
+    }
+
+    private @Nullable Life life(String resource, String namespace, Named object) {
         CachedObject found = catalog.get(new GroupVersionResource("", "v1", resource), namespace, object.name());
-        return found != null && found.read(LIFE).contains(object.uid(), now);
+        return found == null ? null : found.read(LIFE);
+    }
+
+    private static String quoted(Collection<String> audiences) {
+        return audiences.stream().map(Json::quote).collect(Collectors.joining(" ", "[", "]"));
     }
 
     private static Map<String, List<String>> extra(AccountToken token) {
@@ -178,8 +223,8 @@ public final class AccountTokens implements TokenGrant.Issuer {
             return new Life(meta.uid(), meta.isTerminating() ? Instant.parse(meta.deletionTimestamp()) : Instant.MAX);
         }
 
-        boolean contains(String wanted, Instant now) {
-            return uid.equals(wanted) && now.minus(LEEWAY).isBefore(end);
+        boolean isOver(Instant now) {
+            return !now.minus(LEEWAY).isBefore(end);
         }
     }
 }

@@ -97,11 +97,12 @@ public final class Reviews {
         if (token.isEmpty()) {
             throw ApiException.badRequest("token is required for TokenReview in authentication");
         }
-        Tokens.Owner owner = tokens.owner(token, texts(spec.path("audiences")));
+        List<String> errors = new ArrayList<>(List.of("invalid bearer token"));
+        Tokens.Owner owner = tokens.owner(token, texts(spec.path("audiences")), errors::add);
         if (owner == null) {
             ObjectNode status = Json.object();
             status.putObject("user");
-            return status.put("error", "invalid bearer token");
+            return status.put("error", errors.size() == 1 ? errors.getFirst() : errors.toString());
         }
         ObjectNode status = Json.object().put("authenticated", true);
         status.set("user", user(owner.caller()));

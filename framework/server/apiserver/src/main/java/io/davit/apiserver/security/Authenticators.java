@@ -3,6 +3,7 @@ package io.davit.apiserver.security;
 import io.davit.apiserver.review.Tokens;
 import io.davit.registry.request.Caller;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,9 +35,9 @@ public final class Authenticators implements Tokens, AutoCloseable {
     }
 
     @Override
-    public @Nullable Owner owner(String token, List<String> audiences) {
+    public @Nullable Owner owner(String token, List<String> audiences, Consumer<String> rejections) {
         List<String> wanted = audiences.isEmpty() ? Identity.HERE : audiences;
-        Identity found = await(Credentials.token(token, wanted));
+        Identity found = await(Credentials.token(token, wanted, rejections));
         return found == null ? null : new Owner(found.caller(), found.among(wanted));
     }
 

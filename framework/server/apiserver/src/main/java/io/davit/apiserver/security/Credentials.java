@@ -3,6 +3,7 @@ package io.davit.apiserver.security;
 import io.davit.apiserver.endpoint.ApiRequest;
 import java.security.cert.X509Certificate;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.server.reactive.ServerHttpRequest;
@@ -17,18 +18,21 @@ public final class Credentials {
     private final String path;
     private final String token;
     private final List<String> audiences;
+    private final Consumer<String> rejections;
 
     private Credentials(
             @Nullable ClientConnection connection,
             HttpHeaders headers,
             String path,
             String token,
-            List<String> audiences) {
+            List<String> audiences,
+            Consumer<String> rejections) {
         this.connection = connection;
         this.headers = headers;
         this.path = path;
         this.token = token;
         this.audiences = audiences;
+        this.rejections = rejections;
     }
 
     static Credentials of(ApiRequest request) {
@@ -38,12 +42,13 @@ public final class Credentials {
                 http.getHeaders(),
                 request.info().path(),
                 bearer(request.authorization()),
-                Identity.HERE);
+                Identity.HERE,
+                _ -> {});
     }
 
     /** A token alone, which somebody asks about. */
-    static Credentials token(String token, List<String> audiences) {
-        return new Credentials(null, new HttpHeaders(), "", token.strip(), audiences);
+    static Credentials token(String token, List<String> audiences, Consumer<String> rejections) {
+        return new Credentials(null, new HttpHeaders(), "", bearer(BEARER + token), audiences, rejections);
     }
 
     /** The client's certificate, which an authority of this server has signed; null when it has shown none. */
@@ -77,10 +82,18 @@ public final class Credentials {
         return connection;
     }
 
+    /** Records why an authenticator rejected the token, for the status of a {@code TokenReview}. */
+    void reject(String reason) {
+        rejections.accept(reason);
+    }
+
+    /** As in kube-apiserver, exactly one space follows the scheme, and the token ends at the next space. */
     private static String bearer(String authorization) {
         String header = authorization.strip();
-        return header.regionMatches(true, 0, BEARER, 0, BEARER.length())
-                ? header.substring(BEARER.length()).strip()
-                : "";
+        if (!header.regionMatches(true, 0, BEARER, 0, BEARER.length())) {
+            return "";
+        }
+        int end = header.indexOf(' ', BEARER.length());
+        return header.substring(BEARER.length(), end < 0 ? header.length() : end);
     }
 }

@@ -26,7 +26,7 @@ public final class ServiceAccounts implements Authenticator {
         ClientConnection connection = shown.connection();
         AccountToken token =
                 connection == null ? tokens.read(shown.token()) : connection.accountToken(shown.token(), tokens::read);
-        Caller account = token == null ? null : tokens.caller(token, shown.audiences());
+        Caller account = token == null ? null : tokens.caller(token, shown.audiences(), shown::reject);
         if (token == null || account == null) {
             return null;
         }

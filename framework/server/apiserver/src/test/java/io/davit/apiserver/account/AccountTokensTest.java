@@ -73,7 +73,7 @@ class AccountTokensTest {
             later = Duration.ofSeconds(630);
             assertThat(caller(token)).as("clocks may differ by a minute").isNotNull();
             later = Duration.ofSeconds(661);
-            assertThat(caller(token)).isNull();
+            assertThat(rejection(token)).isEqualTo("service account token has expired");
         } finally {
             later = Duration.ZERO;
         }
@@ -84,9 +84,9 @@ class AccountTokensTest {
         create("serviceaccounts", "again", "{}");
         String token = token("again", "{}");
         delete("serviceaccounts", "again");
-        assertThat(caller(token)).isNull();
+        assertThat(rejection(token)).isEqualTo("serviceaccounts \"again\" not found");
         create("serviceaccounts", "again", "{}");
-        assertThat(caller(token)).isNull();
+        assertThat(rejection(token)).matches("service account UID \\(.+\\) does not match claim \\(.+\\)");
     }
 
     @Test
@@ -97,7 +97,7 @@ class AccountTokensTest {
                 token("bound", "{\"boundObjectRef\":{\"apiVersion\":\"v1\",\"kind\":\"Secret\",\"name\":\"s\"}}");
         assertThat(caller(token)).isNotNull();
         delete("secrets", "s");
-        assertThat(caller(token)).isNull();
+        assertThat(rejection(token)).isEqualTo("service account token has been invalidated");
     }
 
     @Test
@@ -118,8 +118,10 @@ class AccountTokensTest {
         create("serviceaccounts", "abroad", "{}");
         AccountToken token = read(token("abroad", "{\"audiences\":[\"vault\"]}"));
 
-        assertThat(tokens.caller(token, HERE)).isNull();
-        assertThat(tokens.caller(token, List.of("vault"))).isNotNull();
+        assertThat(rejection(token))
+                .isEqualTo(
+                        "token audiences [\"vault\"] is invalid for the target audiences [\"https://kubernetes.default.svc\"]");
+        assertThat(tokens.caller(token, List.of("vault"), _ -> {})).isNotNull();
     }
 
     @Test
@@ -140,12 +142,22 @@ class AccountTokensTest {
                 .isNull();
     }
 
+    private String rejection(String token) {
+        return rejection(read(token));
+    }
+
+    private String rejection(AccountToken token) {
+        StringBuilder reason = new StringBuilder();
+        assertThat(tokens.caller(token, HERE, reason::append)).isNull();
+        return reason.toString();
+    }
+
     private AccountToken read(String token) {
         return Objects.requireNonNull(tokens.read(token));
     }
 
     private @Nullable Caller caller(String token) {
-        return tokens.caller(read(token), HERE);
+        return tokens.caller(read(token), HERE, _ -> {});
     }
 
     private String token(String account, String spec) {

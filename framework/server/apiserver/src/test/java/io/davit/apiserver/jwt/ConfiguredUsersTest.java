@@ -206,7 +206,7 @@ class ConfiguredUsersTest {
     private @Nullable Caller user(ObjectNode entry, String... claims) {
         Authenticators all = new Authenticators(
                 List.of(AuthenticationConfiguration.parse(TestIssuer.configuration(entry), Clock.systemUTC())));
-        Owner owner = all.owner(issuer.token(claims), List.of());
+        Owner owner = all.owner(issuer.token(claims), List.of(), _ -> {});
         return owner == null ? null : owner.caller();
     }
 
@@ -215,7 +215,7 @@ class ConfiguredUsersTest {
     }
 
     private static @Nullable String owner(ConfiguredUsers users, String token) {
-        Owner owner = new Authenticators(List.of(users)).owner(token, List.of());
+        Owner owner = new Authenticators(List.of(users)).owner(token, List.of(), _ -> {});
         return owner == null ? null : owner.caller().name();
     }
 

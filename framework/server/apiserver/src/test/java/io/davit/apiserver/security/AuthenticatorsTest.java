@@ -33,6 +33,13 @@ class AuthenticatorsTest {
     }
 
     @Test
+    void aTokenStartsAfterOneSpaceAndEndsAtTheNext() {
+        assertThat(owner("t more", KNOWS_T)).isEqualTo("tina");
+        assertThat(owner(" t", KNOWS_T)).isNull();
+        assertThat(owner("\tt", KNOWS_T)).isNull();
+    }
+
+    @Test
     void oneThatFailsKnowsNobody() {
         Authenticator broken = shown -> {
             throw new IllegalStateException("the directory is away");
@@ -46,10 +53,10 @@ class AuthenticatorsTest {
         Authenticator forVault = shown -> new Identity(Caller.of("v"), List.of("vault", "safe"));
         Authenticators all = new Authenticators(List.of(KNOWS_T, forVault));
 
-        assertThat(all.owner("x", List.of())).isNull();
-        assertThat(all.owner("x", List.of("bank", "vault")))
+        assertThat(all.owner("x", List.of(), _ -> {})).isNull();
+        assertThat(all.owner("x", List.of("bank", "vault"), _ -> {}))
                 .isEqualTo(new Owner(Caller.of("v", "system:authenticated"), List.of("vault")));
-        assertThat(all.owner("t", List.of("bank"))).isNull();
+        assertThat(all.owner("t", List.of("bank"), _ -> {})).isNull();
     }
 
     @Test
@@ -88,7 +95,7 @@ class AuthenticatorsTest {
     }
 
     private static @Nullable String owner(String token, Authenticator... all) {
-        Owner owner = new Authenticators(List.of(all)).owner(token, List.of());
+        Owner owner = new Authenticators(List.of(all)).owner(token, List.of(), _ -> {});
         return owner == null ? null : owner.caller().name();
     }
 }
