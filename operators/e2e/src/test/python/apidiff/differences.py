@@ -8,7 +8,7 @@ from pathlib import Path
 import yaml
 
 from mutations import FieldPath, dotted
-from server import Json, Response
+from server import NO_RESPONSE, Json, Response
 
 # Values that each server generates.
 GENERATED_FIELDS = re.compile(
@@ -31,6 +31,9 @@ def is_known(line: str) -> bool:
 
 
 def _compare(reference: Response, other: Response, status: bool, message: bool) -> tuple[str, list[str]]:
+    if reference.code == NO_RESPONSE and other.code < 500:
+        # kube-apiserver panics on a few requests, which leaves nothing to compare with.
+        return "", []
     if reference.code >= 500:
         # kube-apiserver returns 500 for some invalid requests. Davit has to reject them too, as client errors.
         return "code", [] if 400 <= other.code < 500 else [f"{other.code} for {reference.code}: {_message(reference)}"]

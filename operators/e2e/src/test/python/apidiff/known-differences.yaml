@@ -58,6 +58,7 @@
 
 - pattern: '^causes PersistentVolume update .*key \((dropped|empty|null)\): adds nodeAffinity:Invalid'
 - pattern: '^causes PersistentVolumeClaim update spec\.dataSource\.apiGroup \(empty\): lacks spec:Invalid'
+- pattern: '^causes Pod resize .*resources\.claims \(item\): adds spec:Forbidden'
 - pattern: '^causes Node .*lacks spec\.podCIDRs:InternalError'
 - pattern: '^message claim_status changed allocation: .* status\.allocation: Invalid value: .*field is immutable'
 - pattern: '^stores \w+WebhookConfiguration reapply .*caBundle \(empty\): .*generation'

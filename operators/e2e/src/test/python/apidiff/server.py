@@ -11,6 +11,7 @@ from collections.abc import Sequence
 from typing import Any, NamedTuple
 
 NAMESPACE = "differ"
+NO_RESPONSE = 599
 
 Json = Any
 Headers = Sequence[tuple[str, str]]
@@ -79,9 +80,11 @@ def _send(connection: http.client.HTTPSConnection, method: str, url: str, body: 
         parsed = json.loads(text) if "json" in response.headers.get_content_type() else {"message": text}
         return Response(response.status, parsed, response.headers.get_all("Warning") or [])
 
-    try:
-        return exchange()
-    except (OSError, http.client.HTTPException):
-        # The server may have closed an idle connection.
-        connection.close()
-        return exchange()
+    # The first attempt fails if the server has closed an idle connection.
+    for _ in range(2):
+        try:
+            return exchange()
+        except (OSError, http.client.HTTPException) as error:
+            connection.close()
+            message = repr(error)
+    return Response(NO_RESPONSE, {"message": message}, [])
