@@ -101,6 +101,6 @@ class SiteTest {
 
         assertThat(page)
                 .content()
-                .contains("<ol><li><a href=\"troubleshooting.html#a-damaged-store\">", "<mark>damaged</mark>");
+                .contains("<ol><li><a href=\"troubleshooting.html#damaged-store\">", "<mark>damaged</mark>");
     }
 }
