@@ -29,9 +29,9 @@ make_davit() {
   local whole=$layers/whole built=$checkout/operators/davit
   mkdir -p "$whole"
   cp -r "$built/target/davit/davit.jar" "$built/target/davit/lib" "$built/src/main/jvm.options" "$whole/"
-  "$java" -cp "$whole/davit.jar" io.davit.app.CacheableJars "$whole/lib"
+  "$java" -cp "$whole/davit.jar" io.davit.app.jvm.CacheableJars "$whole/lib"
   # RocksDB has libraries for a dozen platforms. This one's is unpacked beside it.
-  "$java" -cp "$whole/davit.jar" io.davit.app.NativeLibraries "$whole/lib" "$whole/native"
+  "$java" -cp "$whole/davit.jar" io.davit.app.jvm.NativeLibraries "$whole/lib" "$whole/native"
   [ "$AOT" = false ] || train "$whole" "@$whole/jvm.options" -Djava.library.path="$whole/native" -jar "$whole/davit.jar" train
   split "$whole" davit
   install -D "$sources/sh/davit" "$layers/davit/application/usr/bin/davit"
@@ -53,7 +53,7 @@ start_cluster() {
 make_operator() {
   local name=$1 built=$checkout/$2/target whole=$layers/whole
   "$java" -XX:TieredStopAtLevel=1 -Djarmode=tools -jar "$built/$name-$VERSION-application.jar" extract --destination "$whole" --application-filename davit.jar
-  "$java" -cp "$checkout/operators/davit/target/davit/davit.jar" io.davit.app.CacheableJars "$whole/lib"
+  "$java" -cp "$checkout/operators/davit/target/davit/davit.jar" io.davit.app.jvm.CacheableJars "$whole/lib"
   cp "$sources/operator.options" "$whole/jvm.options"
   if [ "$AOT" != false ]; then
     start_cluster

@@ -3,9 +3,9 @@ package io.davit.backup;
 import io.davit.backup.capture.Captured;
 import io.davit.crds.backup.Backup;
 import io.davit.crds.backup.Restore;
-import io.davit.repository.RunReader;
-import io.davit.repository.RunWriter;
-import io.davit.repository.Verification;
+import io.davit.repository.run.RunReader;
+import io.davit.repository.run.RunWriter;
+import io.davit.repository.run.Verification;
 import java.util.function.Consumer;
 
 /** Makes copies, proves them, and brings back what they have. */

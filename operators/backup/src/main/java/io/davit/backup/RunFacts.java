@@ -2,7 +2,7 @@ package io.davit.backup;
 
 import io.davit.backup.capture.Captured;
 import io.davit.crds.backup.BackupRun;
-import io.davit.repository.Run;
+import io.davit.repository.run.Run;
 import tools.jackson.databind.node.ObjectNode;
 
 /** What a copy tells of itself. */

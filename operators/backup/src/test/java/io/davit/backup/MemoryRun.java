@@ -1,10 +1,10 @@
 package io.davit.backup;
 
-import io.davit.repository.Entry;
-import io.davit.repository.Run;
-import io.davit.repository.RunId;
-import io.davit.repository.RunReader;
-import io.davit.repository.RunWriter;
+import io.davit.repository.index.Entry;
+import io.davit.repository.run.Run;
+import io.davit.repository.run.RunId;
+import io.davit.repository.run.RunReader;
+import io.davit.repository.run.RunWriter;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.davit.crds.backup.Restore;
 import io.davit.crds.backup.Restore.Change;
 import io.davit.operator.runtime.api.KubernetesJson;
-import io.davit.repository.RunId;
+import io.davit.repository.run.RunId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;

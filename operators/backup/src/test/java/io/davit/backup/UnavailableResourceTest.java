@@ -11,7 +11,7 @@ import io.davit.crds.backup.BackupRun;
 import io.davit.crds.backup.Restore;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.KubernetesJson;
-import io.davit.repository.Run;
+import io.davit.repository.run.Run;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;

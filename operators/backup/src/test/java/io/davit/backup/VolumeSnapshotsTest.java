@@ -15,7 +15,7 @@ import io.davit.crds.backup.Restore.ConflictPolicy;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.KubernetesJson;
 import io.davit.operator.runtime.connection.Connections;
-import io.davit.repository.RunId;
+import io.davit.repository.run.RunId;
 import io.davit.test.DavitExtension;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;

@@ -1,5 +1,31 @@
 package io.davit.app;
 
+import io.davit.app.audit.AuditCommand;
+import io.davit.app.backup.BackupCommand;
+import io.davit.app.bench.BenchCommand;
+import io.davit.app.cli.Logging;
+import io.davit.app.cli.Problem;
+import io.davit.app.console.ConsoleCommand;
+import io.davit.app.credentials.CertsCommand;
+import io.davit.app.credentials.KubeconfigCommand;
+import io.davit.app.envtest.EnvtestCommand;
+import io.davit.app.envtest.KubeApiServerCommand;
+import io.davit.app.etcd.EtcdCommand;
+import io.davit.app.explain.ExplainCommand;
+import io.davit.app.history.HistoryCommand;
+import io.davit.app.hpa.HpaCommand;
+import io.davit.app.jvm.IdleCollections;
+import io.davit.app.jvm.Preload;
+import io.davit.app.member.MemberCommand;
+import io.davit.app.node.ImageCommand;
+import io.davit.app.node.NodeCommand;
+import io.davit.app.policy.PolicyCommand;
+import io.davit.app.project.NewCommand;
+import io.davit.app.rights.RightsCommand;
+import io.davit.app.snapshot.SnapshotCommand;
+import io.davit.app.store.StoreCommand;
+import io.davit.app.up.TrainCommand;
+import io.davit.app.up.UpCommand;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Set;
@@ -88,7 +114,7 @@ public final class Davit implements Runnable {
     }
 
     /** What can be typed. To describe all commands takes a moment, so the first argument's is alone where there is one. */
-    static CommandLine commandLine(String... typed) {
+    public static CommandLine commandLine(String... typed) {
         CommandLine davit = new CommandLine(new Davit());
         List<Class<?>> meant = COMMANDS.stream()
                 .filter(each -> typed.length > 0

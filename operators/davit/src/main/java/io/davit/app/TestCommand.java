@@ -1,5 +1,6 @@
 package io.davit.app;
 
+import io.davit.app.cli.Problem;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 

@@ -5,6 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.davit.app.client.Access;
 import io.davit.app.client.Api;
+import io.davit.app.server.Launch;
+import io.davit.app.server.Reach;
+import io.davit.app.up.KubeconfigSecret;
+import io.davit.app.up.flags.ControllerNames;
 import io.davit.node.Nodes;
 import io.davit.scheduler.autoscaler.ScaleDownTimes;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;

@@ -7,8 +7,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
+import io.davit.app.cli.OperatorClient;
 import io.davit.app.client.Access;
 import io.davit.app.client.Api;
+import io.davit.app.console.ConsoleExplanations;
 import io.davit.console.LocalConsole;
 import io.davit.model.json.Json;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;

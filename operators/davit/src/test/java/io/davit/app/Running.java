@@ -1,5 +1,6 @@
 package io.davit.app;
 
+import io.davit.app.up.flags.ControllerNames;
 import io.davit.controllers.certificates.CertificateSigning;
 import io.davit.operator.RbacRule;
 import io.davit.operator.runtime.boot.OperatorAutoConfiguration;

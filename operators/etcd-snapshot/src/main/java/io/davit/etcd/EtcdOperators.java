@@ -9,7 +9,7 @@ import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.KubernetesJson;
 import io.davit.operator.runtime.event.EventRecorder;
 import io.davit.operator.runtime.schedule.OperatorClock;
-import io.davit.repository.DirectoryPlace;
+import io.davit.repository.blobstore.DirectoryPlace;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.nio.file.Path;

@@ -25,7 +25,7 @@ import io.davit.operator.Selection;
 import io.davit.operator.Stalled;
 import io.davit.operator.Waiting;
 import io.davit.operator.runtime.schedule.CronSchedule;
-import io.davit.repository.RepositoryException;
+import io.davit.repository.error.RepositoryException;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;

@@ -11,7 +11,7 @@ import io.davit.etcd.copy.SnapshotFacts;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.Kind;
 import io.davit.repository.Repository;
-import io.davit.repository.Run;
+import io.davit.repository.run.Run;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;

@@ -4,7 +4,7 @@ import io.davit.operator.Stalled;
 import io.davit.operator.Waiting;
 import io.davit.operator.runtime.api.Kind;
 import io.davit.operator.runtime.api.ObservedMeta;
-import io.davit.repository.RepositoryException;
+import io.davit.repository.error.RepositoryException;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.Set;

@@ -1,8 +1,30 @@
 package io.davit.repository;
 
-import io.davit.repository.Manifest.Pack;
-import io.davit.repository.Place.Stored;
-import io.davit.repository.RepositoryException.Reason;
+import io.davit.repository.blobstore.Place;
+import io.davit.repository.blobstore.Place.Stored;
+import io.davit.repository.chunk.Cutter;
+import io.davit.repository.crypto.Documents;
+import io.davit.repository.crypto.Secrets;
+import io.davit.repository.error.RepositoryException;
+import io.davit.repository.error.RepositoryException.Reason;
+import io.davit.repository.gc.Condemned;
+import io.davit.repository.index.Contents;
+import io.davit.repository.pack.Blocks;
+import io.davit.repository.pack.KnownChunks;
+import io.davit.repository.pack.PackId;
+import io.davit.repository.pack.Packer;
+import io.davit.repository.run.Catalog;
+import io.davit.repository.run.Inspection;
+import io.davit.repository.run.Manifest;
+import io.davit.repository.run.Manifest.Pack;
+import io.davit.repository.run.Mark;
+import io.davit.repository.run.Run;
+import io.davit.repository.run.RunId;
+import io.davit.repository.run.RunWriter;
+import io.davit.repository.run.Slot;
+import io.davit.repository.run.SlotNames;
+import io.davit.repository.run.Writer;
+import io.davit.repository.transfer.HeapShare;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -12,7 +34,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 
-/** Begins a run: finds out what is known already, in the order that {@link Collection} relies on. */
+/** Begins a run: finds out what is known already, in the order that {@code Collection} relies on. */
 final class Beginning {
 
     /** Each takes about 64 bytes. Chunks beyond the limit are stored again. */

@@ -1,8 +1,12 @@
 package io.davit.repository;
 
 import com.github.luben.zstd.Zstd;
-import io.davit.repository.Place.Stored;
-import io.davit.repository.RepositoryException.Reason;
+import io.davit.repository.blobstore.Place;
+import io.davit.repository.blobstore.Place.Stored;
+import io.davit.repository.crypto.Secrets;
+import io.davit.repository.error.RepositoryException;
+import io.davit.repository.error.RepositoryException.Reason;
+import io.davit.repository.transfer.Parallel;
 import java.util.Collection;
 import java.util.HexFormat;
 import java.util.List;

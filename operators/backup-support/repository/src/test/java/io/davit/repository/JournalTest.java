@@ -4,6 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.davit.repository.blobstore.MemoryPlace;
+import io.davit.repository.blobstore.Place;
+import io.davit.repository.crypto.Key;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,6 +3,13 @@ package io.davit.repository;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.davit.model.json.Json;
+import io.davit.repository.blobstore.DirectoryPlace;
+import io.davit.repository.blobstore.Place;
+import io.davit.repository.crypto.Key;
+import io.davit.repository.run.Run;
+import io.davit.repository.run.RunId;
+import io.davit.repository.run.RunReader;
+import io.davit.repository.run.RunWriter;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -17,7 +17,7 @@ import io.davit.copies.command.VolumeFiles;
 import io.davit.crds.backup.Backup.Command;
 import io.davit.crds.backup.Backup.Volume;
 import io.davit.operator.runtime.api.ApiClient;
-import io.davit.repository.RunWriter;
+import io.davit.repository.run.RunWriter;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;

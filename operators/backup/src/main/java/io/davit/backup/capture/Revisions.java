@@ -7,7 +7,7 @@ import io.davit.backup.content.SpooledList;
 import io.davit.copies.BackupException;
 import io.davit.crds.backup.BackupRun.MissingResource;
 import io.davit.operator.runtime.api.ApiClient;
-import io.davit.repository.Spool;
+import io.davit.repository.crypto.Spool;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.List;
 import java.util.Map;

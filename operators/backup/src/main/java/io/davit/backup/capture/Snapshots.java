@@ -7,7 +7,7 @@ import io.davit.backup.content.ObjectPath;
 import io.davit.backup.content.VolumeSnapshots;
 import io.davit.copies.BackupException;
 import io.davit.operator.runtime.api.ApiClient;
-import io.davit.repository.RunId;
+import io.davit.repository.run.RunId;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.storage.StorageClass;
 import io.fabric8.kubernetes.client.KubernetesClient;

@@ -1,7 +1,7 @@
 package io.davit.backup.content;
 
 import io.davit.crds.backup.BackupRun.MissingResource;
-import io.davit.repository.Run;
+import io.davit.repository.run.Run;
 import java.util.List;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;

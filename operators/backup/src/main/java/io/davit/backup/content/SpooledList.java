@@ -3,7 +3,7 @@ package io.davit.backup.content;
 import io.davit.backup.content.ObjectPage.Head;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.discovery.ServerResource;
-import io.davit.repository.Spool;
+import io.davit.repository.crypto.Spool;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

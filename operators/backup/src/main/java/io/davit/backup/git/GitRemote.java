@@ -2,8 +2,8 @@ package io.davit.backup.git;
 
 import io.davit.copies.BackupException;
 import io.davit.crds.backup.BackupLocation;
-import io.davit.repository.RepositoryException;
-import io.davit.repository.RepositoryException.Reason;
+import io.davit.repository.error.RepositoryException;
+import io.davit.repository.error.RepositoryException.Reason;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;

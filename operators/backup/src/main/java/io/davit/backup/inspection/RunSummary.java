@@ -2,8 +2,8 @@ package io.davit.backup.inspection;
 
 import io.davit.backup.content.DataPath;
 import io.davit.backup.content.ObjectPath;
-import io.davit.repository.Entry;
-import io.davit.repository.RunReader;
+import io.davit.repository.index.Entry;
+import io.davit.repository.run.RunReader;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;

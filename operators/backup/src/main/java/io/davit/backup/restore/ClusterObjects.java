@@ -11,7 +11,7 @@ import io.davit.copies.BackupException;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.discovery.Discovery;
 import io.davit.operator.runtime.discovery.ServerResource;
-import io.davit.repository.Spool;
+import io.davit.repository.crypto.Spool;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.HashMap;
 import java.util.Map;

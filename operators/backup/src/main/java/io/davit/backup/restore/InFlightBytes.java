@@ -1,7 +1,7 @@
 package io.davit.backup.restore;
 
 import io.davit.copies.BackupException;
-import io.davit.repository.Entry;
+import io.davit.repository.index.Entry;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 

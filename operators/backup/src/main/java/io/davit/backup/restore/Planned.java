@@ -2,7 +2,7 @@ package io.davit.backup.restore;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.davit.backup.content.ObjectPath;
-import io.davit.repository.Entry;
+import io.davit.repository.index.Entry;
 import org.jspecify.annotations.Nullable;
 
 /**

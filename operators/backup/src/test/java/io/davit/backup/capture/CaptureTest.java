@@ -16,7 +16,7 @@ import io.davit.operator.runtime.api.KubernetesJson;
 import io.davit.operator.runtime.connection.Connections;
 import io.davit.operator.runtime.discovery.Discovery;
 import io.davit.operator.runtime.discovery.ServerResource;
-import io.davit.repository.Spool;
+import io.davit.repository.crypto.Spool;
 import io.davit.test.DavitExtension;
 import io.davit.test.RunningDavit;
 import io.fabric8.kubernetes.client.KubernetesClient;

@@ -1,4 +1,4 @@
-/** Reads the audit logs of API servers. */
+/** Checks a cluster against the production checklist. */
 @NullMarked
 package io.davit.app.audit;
 

@@ -1,6 +1,6 @@
 package io.davit.app.rights;
 
-import io.davit.app.audit.AuditLog;
+import io.davit.app.auditlog.AuditLog;
 import io.davit.app.client.Api;
 import io.davit.app.client.ClientException;
 import io.davit.model.json.Json;

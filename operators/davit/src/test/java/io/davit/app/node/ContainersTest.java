@@ -250,8 +250,8 @@ class ContainersTest {
 
     @Test
     void theSampleManifestsRun() {
-        Path samples =
-                Path.of("../../framework/testing/conformance/src/test/resources/manifests").toAbsolutePath();
+        Path samples = Path.of("../../framework/testing/conformance/src/test/resources/manifests")
+                .toAbsolutePath();
         machine.kubectl("create namespace samples");
         eventually(() -> machine.kubectl("-n samples get serviceaccount/default"));
         Stream.of(

@@ -4,7 +4,7 @@ import io.davit.etcd.member.EtcdException;
 import io.davit.etcd.member.EtcdException.Reason;
 import io.davit.repository.Journal;
 import io.davit.repository.Repository;
-import io.davit.repository.RepositoryException;
+import io.davit.repository.error.RepositoryException;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package io.davit.etcd.copy;
 import io.davit.model.json.Json;
 import io.davit.repository.Journal;
 import io.davit.repository.Repository;
-import io.davit.repository.Run;
+import io.davit.repository.run.Run;
 import java.time.Instant;
 import java.util.NavigableSet;
 import java.util.Optional;

@@ -2,7 +2,7 @@ package io.davit.etcd.copy;
 
 import io.davit.etcd.member.EtcdException;
 import io.davit.etcd.member.EtcdException.Reason;
-import io.davit.repository.Run;
+import io.davit.repository.run.Run;
 
 /** A state of etcd that can be restored: a snapshot with the changes up to a revision. */
 public record RecoveryPoint(Run run, long revision) {

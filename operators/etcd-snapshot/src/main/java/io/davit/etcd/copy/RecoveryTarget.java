@@ -1,6 +1,6 @@
 package io.davit.etcd.copy;
 
-import io.davit.repository.Run;
+import io.davit.repository.run.Run;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 

@@ -2,7 +2,7 @@ package io.davit.etcd.copy;
 
 import io.davit.etcd.member.Hashed;
 import io.davit.model.json.Json;
-import io.davit.repository.Run;
+import io.davit.repository.run.Run;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 

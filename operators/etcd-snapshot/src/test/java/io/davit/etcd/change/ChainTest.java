@@ -3,10 +3,10 @@ package io.davit.etcd.change;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import io.davit.repository.DirectoryPlace;
-import io.davit.repository.Key;
-import io.davit.repository.Place;
 import io.davit.repository.Repository;
+import io.davit.repository.blobstore.DirectoryPlace;
+import io.davit.repository.blobstore.Place;
+import io.davit.repository.crypto.Key;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;

@@ -1,8 +1,8 @@
 package io.davit.etcd.copy;
 
-import io.davit.repository.Place;
-import io.davit.repository.S3Gateway;
-import io.davit.repository.S3Place;
+import io.davit.repository.blobstore.Place;
+import io.davit.repository.blobstore.S3Gateway;
+import io.davit.repository.blobstore.S3Place;
 import io.davit.storage.etcd.NeedsEtcd;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -8,7 +8,7 @@ import io.davit.operator.Waiting;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.Kind;
 import io.davit.operator.runtime.event.EventRecorder;
-import io.davit.repository.Key;
+import io.davit.repository.crypto.Key;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import io.fabric8.kubernetes.api.model.Secret;

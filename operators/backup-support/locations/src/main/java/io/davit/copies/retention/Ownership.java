@@ -1,7 +1,7 @@
 package io.davit.copies.retention;
 
 import io.davit.crds.backup.Takeover;
-import io.davit.repository.Run;
+import io.davit.repository.run.Run;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import java.util.List;

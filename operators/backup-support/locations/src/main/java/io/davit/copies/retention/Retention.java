@@ -1,8 +1,8 @@
 package io.davit.copies.retention;
 
 import io.davit.crds.backup.Backup;
-import io.davit.repository.Run;
-import io.davit.repository.RunId;
+import io.davit.repository.run.Run;
+import io.davit.repository.run.RunId;
 import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;

@@ -3,8 +3,8 @@ package io.davit.copies.retention;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.crds.backup.Takeover;
-import io.davit.repository.Run;
-import io.davit.repository.RunId;
+import io.davit.repository.run.Run;
+import io.davit.repository.run.RunId;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -3,9 +3,9 @@ package io.davit.copies.retention;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.crds.backup.Backup.Gfs;
-import io.davit.repository.Run;
-import io.davit.repository.RunId;
-import io.davit.repository.Verification;
+import io.davit.repository.run.Run;
+import io.davit.repository.run.RunId;
+import io.davit.repository.run.Verification;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;

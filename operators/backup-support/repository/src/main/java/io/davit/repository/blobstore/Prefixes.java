@@ -1,0 +1,10 @@
+package io.davit.repository.blobstore;
+
+/** The key prefixes by which a repository is recognized in a blob store. */
+public final class Prefixes {
+
+    public static final String KEYS = "keys/";
+    public static final String PACKS = "packs/";
+
+    private Prefixes() {}
+}

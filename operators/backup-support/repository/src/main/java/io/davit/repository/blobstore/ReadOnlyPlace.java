@@ -1,0 +1,53 @@
+package io.davit.repository.blobstore;
+
+import io.davit.repository.error.RepositoryException;
+import io.davit.repository.error.RepositoryException.Reason;
+import java.util.List;
+
+/**
+ * Rejects every change to a place.
+ *
+ * @param message of the rejection
+ */
+public record ReadOnlyPlace(Place place, String message) implements Place {
+
+    @Override
+    public boolean create(String name, byte[] content) {
+        throw new RepositoryException(Reason.Denied, message);
+    }
+
+    @Override
+    public void delete(String name) {
+        throw new RepositoryException(Reason.Denied, message);
+    }
+
+    @Override
+    public byte[] read(String name) {
+        return place.read(name);
+    }
+
+    @Override
+    public byte[] read(String name, long from, int length) {
+        return place.read(name, from, length);
+    }
+
+    @Override
+    public List<Stored> list(String prefix) {
+        return place.list(prefix);
+    }
+
+    @Override
+    public int requests() {
+        return place.requests();
+    }
+
+    @Override
+    public void close() {
+        place.close();
+    }
+
+    @Override
+    public String toString() {
+        return place.toString();
+    }
+}

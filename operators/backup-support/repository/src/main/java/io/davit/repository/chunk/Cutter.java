@@ -1,0 +1,84 @@
+package io.davit.repository.chunk;
+
+import io.davit.repository.crypto.Secrets;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+
+/**
+ * Cuts contents where the bytes themselves say so: what is inserted or removed changes only the chunks around it.
+ *
+ * <p>This is FastCDC: a hash of the last 64 bytes rolls over the content, and a chunk ends where its highest bits are zero. More bits count before the
+ * average size and fewer after it, which keeps sizes close to each other.
+ *
+ * @see <a href="https://www.usenix.org/conference/atc16/technical-sessions/presentation/xia">Xia et al., FastCDC (2016)</a>
+ */
+public final class Cutter {
+
+    public static final int SMALLEST = 256 << 10;
+    static final int AVERAGE = 1 << 20;
+    public static final int LARGEST = 4 << 20;
+
+    private static final long BEFORE_AVERAGE = -1L << (64 - 22);
+    private static final long AFTER_AVERAGE = -1L << (64 - 18);
+
+    /** A random number for each byte. They are the repository's own: sizes of chunks would tell known contents otherwise. */
+    private final long[] numbers = new long[256];
+
+    public Cutter(Secrets secrets) {
+        ByteBuffer.wrap(secrets.derive("where contents are cut", numbers.length * Long.BYTES))
+                .asLongBuffer()
+                .get(numbers);
+    }
+
+    public interface Chunks {
+        /** @param only whether the content is this one chunk */
+        void next(byte[] chunk, boolean only);
+    }
+
+    /** Gives the content in chunks: at least one, which may be empty. */
+    public void cut(InputStream content, Chunks chunks) throws IOException {
+        // No larger than the content: most are single objects.
+        byte[] buffer = content.readNBytes(2 * LARGEST);
+        int from = 0;
+        int to = buffer.length;
+        boolean first = true;
+        do {
+            int end = end(buffer, from, to);
+            chunks.next(Arrays.copyOfRange(buffer, from, end), first && end == to);
+            first = false;
+            from = end;
+            if (to - from < LARGEST && to == 2 * LARGEST) {
+                System.arraycopy(buffer, from, buffer, 0, to - from);
+                to -= from;
+                from = 0;
+                to += content.readNBytes(buffer, to, buffer.length - to);
+            }
+        } while (from < to);
+    }
+
+    /** Where the chunk ends that begins at {@code from}. */
+    int end(byte[] bytes, int from, int to) {
+        if (to - from <= SMALLEST) {
+            return to;
+        }
+        int last = Math.min(to, from + LARGEST);
+        int average = Math.min(last, from + AVERAGE);
+        long hash = 0;
+        int at = from + SMALLEST;
+        for (; at < average; at++) {
+            hash = (hash << 1) + numbers[bytes[at] & 0xff];
+            if ((hash & BEFORE_AVERAGE) == 0) {
+                return at + 1;
+            }
+        }
+        for (; at < last; at++) {
+            hash = (hash << 1) + numbers[bytes[at] & 0xff];
+            if ((hash & AFTER_AVERAGE) == 0) {
+                return at + 1;
+            }
+        }
+        return last;
+    }
+}

@@ -1,0 +1,66 @@
+package io.davit.repository.chunk;
+
+import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.CodedOutputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+
+/** The SHA-256 of a content. */
+public record Hash(long first, long second, long third, long fourth) {
+
+    private static final int LENGTH = 32;
+    private static final int PART = 16 << 10;
+
+    public static Hash of(byte[] content, int length) {
+        MessageDigest digest = digest();
+        update(digest, content, 0, length);
+        return of(digest);
+    }
+
+    /** In small parts, for the same reason as {@code Frames}. */
+    public static void update(MessageDigest digest, byte[] content, int from, int length) {
+        for (int done = 0; done < length; done += PART) {
+            digest.update(content, from + done, Math.min(PART, length - done));
+        }
+    }
+
+    public static Hash of(MessageDigest digest) {
+        ByteBuffer bytes = ByteBuffer.wrap(digest.digest());
+        return new Hash(bytes.getLong(), bytes.getLong(), bytes.getLong(), bytes.getLong());
+    }
+
+    public static MessageDigest digest() {
+        try {
+            return MessageDigest.getInstance("SHA-256");
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    public static Hash read(CodedInputStream in) throws IOException {
+        ByteBuffer bytes = ByteBuffer.wrap(in.readRawBytes(LENGTH));
+        return new Hash(bytes.getLong(), bytes.getLong(), bytes.getLong(), bytes.getLong());
+    }
+
+    public void write(CodedOutputStream out) throws IOException {
+        out.writeRawBytes(bytes());
+    }
+
+    private byte[] bytes() {
+        return ByteBuffer.allocate(LENGTH)
+                .putLong(first)
+                .putLong(second)
+                .putLong(third)
+                .putLong(fourth)
+                .array();
+    }
+
+    /** In hexadecimal. */
+    @Override
+    public String toString() {
+        return HexFormat.of().formatHex(bytes());
+    }
+}

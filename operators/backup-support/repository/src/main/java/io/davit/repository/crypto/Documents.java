@@ -1,0 +1,50 @@
+package io.davit.repository.crypto;
+
+import com.github.luben.zstd.Zstd;
+import io.davit.model.json.Json;
+import io.davit.repository.blobstore.Place;
+import io.davit.repository.error.RepositoryException;
+import io.davit.repository.error.RepositoryException.Reason;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Small encrypted JSON files. */
+public final class Documents {
+
+    private static final String FORMAT = "format";
+
+    /** Counts changes that older versions cannot read. */
+    private static final int PRESENT_FORMAT = 1;
+
+    private static final int COMPRESSION = 9;
+
+    private final Place place;
+    private final Secrets secrets;
+
+    public Documents(Place place, Secrets secrets) {
+        this.place = place;
+        this.secrets = secrets;
+    }
+
+    /** @return false if there is a file of that name */
+    public boolean create(String name, ObjectNode document) {
+        return place.create(name, seal(name, document));
+    }
+
+    byte[] seal(String name, ObjectNode document) {
+        byte[] json = Json.bytes(document.put(FORMAT, PRESENT_FORMAT));
+        return secrets.seal(name, Zstd.compress(json, COMPRESSION));
+    }
+
+    public ObjectNode read(String name) {
+        byte[] packed = secrets.open(place, name, place.read(name));
+        ObjectNode document = Json.parseObject(Zstd.decompress(packed, (int) Zstd.getFrameContentSize(packed)));
+        int format = document.path(FORMAT).asInt();
+        if (format > PRESENT_FORMAT) {
+            throw new RepositoryException(
+                    Reason.Damaged,
+                    place + "/" + name + " has format " + format
+                            + ", which this version does not know; use a newer one");
+        }
+        return document;
+    }
+}

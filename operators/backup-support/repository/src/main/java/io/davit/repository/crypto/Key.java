@@ -1,0 +1,180 @@
+package io.davit.repository.crypto;
+
+import io.davit.model.json.Json;
+import io.davit.repository.error.RepositoryException;
+import io.davit.repository.error.RepositoryException.Reason;
+import io.davit.storage.encryption.kms.KmsProvider;
+import io.davit.storage.encryption.provider.AesGcm;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import javax.crypto.spec.SecretKeySpec;
+import org.bouncycastle.crypto.generators.Argon2BytesGenerator;
+import org.bouncycastle.crypto.params.Argon2Parameters;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * What a user opens a repository with. Contents are encrypted with a random key of the repository's own, which this one only wraps: so another key can take
+ * its place without anything being written again.
+ */
+public final class Key {
+
+    /** Bytes of a key that is no password. */
+    public static final int LENGTH = 32;
+
+    /** Characters of a password, at least. */
+    public static final int SHORTEST_PASSWORD = 12;
+
+    private static final String KMS = "kms";
+    private static final byte[] ABOUT = "davit repository key".getBytes(StandardCharsets.US_ASCII);
+    private static final SecureRandom RANDOM = new SecureRandom();
+    private static final Duration KMS_TIMEOUT = Duration.ofSeconds(10);
+
+    private final String kind;
+    private final Wrapper wrapper;
+
+    private interface Wrapper {
+        byte[] wrap(byte[] key, ObjectNode file) throws GeneralSecurityException;
+
+        byte[] unwrap(byte[] wrapped, ObjectNode file) throws GeneralSecurityException;
+    }
+
+    private Key(String kind, Wrapper wrapper) {
+        this.kind = kind;
+        this.wrapper = wrapper;
+    }
+
+    /** @param key 32 random bytes */
+    public static Key of(byte[] key) {
+        if (key.length != LENGTH) {
+            throw new IllegalArgumentException("the key has " + key.length + " bytes; it needs " + LENGTH
+                    + ", such as of: openssl rand " + LENGTH);
+        }
+        byte[] own = key.clone();
+        return new Key("key", new Wrapper() {
+            @Override
+            public byte[] wrap(byte[] plain, ObjectNode file) throws GeneralSecurityException {
+                return AesGcm.encrypt(new SecretKeySpec(own, "AES"), new byte[0], ABOUT, plain);
+            }
+
+            @Override
+            public byte[] unwrap(byte[] wrapped, ObjectNode file) throws GeneralSecurityException {
+                return AesGcm.decrypt(new SecretKeySpec(own, "AES"), 0, ABOUT, wrapped);
+            }
+        });
+    }
+
+    /** Any text of 12 characters or more. It is made slow to guess, so opening takes a moment. */
+    public static Key ofPassword(String password) {
+        if (password.length() < SHORTEST_PASSWORD) {
+            throw new IllegalArgumentException("the password has " + password.length() + " characters; it needs "
+                    + SHORTEST_PASSWORD + " or more");
+        }
+        Map<String, Key> stretched = new ConcurrentHashMap<>();
+        return new Key("password", new Wrapper() {
+            @Override
+            public byte[] wrap(byte[] plain, ObjectNode file) throws GeneralSecurityException {
+                return stretched(file.put("salt", random()).path("salt"))
+                        .wrapper
+                        .wrap(plain, file);
+            }
+
+            @Override
+            public byte[] unwrap(byte[] wrapped, ObjectNode file) throws GeneralSecurityException {
+                return stretched(file.path("salt")).wrapper.unwrap(wrapped, file);
+            }
+
+            private Key stretched(JsonNode salt) {
+                return stretched.computeIfAbsent(salt.asString(), _ -> of(Stretched.of(password, salt.binaryValue())));
+            }
+        });
+    }
+
+    /** @param socket where a plugin for Kubernetes' KMS v2 API listens */
+    public static Key ofKms(Path socket) {
+        return new Key(KMS, new Wrapper() {
+            @Override
+            public byte[] wrap(byte[] plain, ObjectNode file) throws GeneralSecurityException {
+                try (KmsProvider plugin = plugin()) {
+                    return plugin.encrypt(ABOUT, plain);
+                }
+            }
+
+            @Override
+            public byte[] unwrap(byte[] wrapped, ObjectNode file) throws GeneralSecurityException {
+                try (KmsProvider plugin = plugin()) {
+                    return plugin.decrypt(ABOUT, wrapped);
+                }
+            }
+
+            private KmsProvider plugin() {
+                return new KmsProvider("davit", socket, KMS_TIMEOUT);
+            }
+        });
+    }
+
+    /** A new random key, to be kept in a safe place: without it there is no way to what is encrypted with it. */
+    public static byte[] random() {
+        byte[] key = new byte[LENGTH];
+        RANDOM.nextBytes(key);
+        return key;
+    }
+
+    /** The file that keeps a repository's key for holders of this one. */
+    byte[] wrap(byte[] repositoryKey) {
+        ObjectNode file = Json.object().put("kind", kind);
+        try {
+            file.put("key", wrapper.wrap(repositoryKey, file));
+        } catch (GeneralSecurityException e) {
+            throw new RepositoryException(
+                    Reason.Unavailable, "cannot encrypt the repository's key: " + e.getMessage(), e);
+        }
+        return Json.bytes(file);
+    }
+
+    /** Whether such a key made the file; it may have been another of its kind. */
+    boolean made(ObjectNode file) {
+        return file.path("kind").asString("").equals(kind);
+    }
+
+    /** Whether somebody else has it, who may be away. */
+    boolean isRemote() {
+        return kind.equals(KMS);
+    }
+
+    byte[] unwrap(ObjectNode file) throws GeneralSecurityException {
+        return wrapper.unwrap(file.path("key").binaryValue(), file);
+    }
+
+    @Override
+    public String toString() {
+        return "a " + kind;
+    }
+
+    /** Argon2id with the second choice of parameters in RFC 9106: 64 MiB, three passes. */
+    private static final class Stretched {
+
+        private static final int KIBIBYTES = 1 << 16;
+        private static final int PASSES = 3;
+        private static final int LANES = 4;
+
+        /** Synchronized, because a small heap has capacity for only one at a time. */
+        private static synchronized byte[] of(String password, byte[] salt) {
+            Argon2BytesGenerator generator = new Argon2BytesGenerator();
+            generator.init(new Argon2Parameters.Builder(Argon2Parameters.ARGON2_id)
+                    .withMemoryAsKB(KIBIBYTES)
+                    .withIterations(PASSES)
+                    .withParallelism(LANES)
+                    .withSalt(salt)
+                    .build());
+            byte[] key = new byte[LENGTH];
+            generator.generateBytes(password.toCharArray(), key);
+            return key;
+        }
+    }
+}

@@ -1,0 +1,109 @@
+package io.davit.repository.crypto;
+
+import io.davit.model.error.ApiException;
+import io.davit.model.json.Json;
+import io.davit.repository.blobstore.Place;
+import io.davit.repository.blobstore.Place.Stored;
+import io.davit.repository.blobstore.Prefixes;
+import io.davit.repository.error.RepositoryException;
+import io.davit.repository.error.RepositoryException.Reason;
+import java.security.GeneralSecurityException;
+import java.util.Arrays;
+import java.util.Optional;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The repository's own key, for each key of a user that opens it: in two files, since everything is lost with it. */
+public final class KeyFiles {
+
+    static final String FOLDER = Prefixes.KEYS;
+    private static final String FIRST = FOLDER + "1";
+    private static final String SECOND = FOLDER + "2";
+
+    private final Place place;
+
+    @SuppressWarnings("ArrayRecordComponent")
+    private record Opened(byte[] file, byte[] repositoryKey) {}
+
+    public KeyFiles(Place place) {
+        this.place = place;
+    }
+
+    public boolean exist() {
+        return !place.list(FOLDER).isEmpty();
+    }
+
+    /** Makes the first one; if somebody else was quicker, the repository is theirs. */
+    public void first(Key key) {
+        if (!place.list(Prefixes.PACKS).isEmpty() && !exist()) {
+            throw new RepositoryException(
+                    Reason.Missing,
+                    place + " has no " + FOLDER
+                            + " any more, without which nothing in it can be read; restore that folder"
+                            + " from a copy, or name an empty place");
+        }
+        place.create(FIRST, key.wrap(Key.random()));
+        place.create(SECOND, place.read(FIRST));
+    }
+
+    /** The repository's own key. */
+    public byte[] open(Key key) {
+        return read(key).repositoryKey;
+    }
+
+    private Opened read(Key key) {
+        Optional<GeneralSecurityException> problem = Optional.empty();
+        Optional<RepositoryException> damage = Optional.empty();
+        for (Stored file : place.list(FOLDER)) {
+            byte[] content = place.read(file.name());
+            try {
+                ObjectNode wrapped = Json.parseObject(content);
+                if (key.made(wrapped)) {
+                    return new Opened(content, key.unwrap(wrapped));
+                }
+            } catch (GeneralSecurityException e) {
+                problem = Optional.of(e);
+            } catch (ApiException | JacksonException e) {
+                damage = Optional.of(damaged(file.name(), e));
+            }
+        }
+        if (problem.isPresent() && key.isRemote()) {
+            throw new RepositoryException(
+                    Reason.Unavailable,
+                    "cannot decrypt the key of the repository in " + place + ": "
+                            + problem.get().getMessage(),
+                    problem.get());
+        }
+        GeneralSecurityException cause = problem.orElse(null);
+        throw damage.orElseGet(() -> new RepositoryException(
+                Reason.WrongKey,
+                "the repository in " + place + " does not open with this key; give the one that it was made with",
+                cause));
+    }
+
+    private RepositoryException damaged(String name, RuntimeException cause) {
+        return new RepositoryException(
+                Reason.Damaged,
+                place + "/" + name + " is not what was written, and no other file there opens with this key;"
+                        + " restore it from a copy",
+                cause);
+    }
+
+    public void add(Key key, Secrets secrets) {
+        byte[] file = secrets.wrap(key);
+        int number = place.list(FOLDER).size();
+        for (int copies = 0; copies < 2; copies++) {
+            do {
+                number++;
+            } while (!place.create(FOLDER + number, file));
+        }
+    }
+
+    public void removeAllBut(Key key) {
+        byte[] own = read(key).file;
+        place.list(FOLDER).stream()
+                .map(Stored::name)
+                .filter(name -> !Arrays.equals(place.read(name), own))
+                .forEach(place::delete);
+    }
+}

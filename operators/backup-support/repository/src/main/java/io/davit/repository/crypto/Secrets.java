@@ -1,0 +1,69 @@
+package io.davit.repository.crypto;
+
+import io.davit.repository.blobstore.Place;
+import io.davit.repository.error.RepositoryException;
+import io.davit.repository.error.RepositoryException.Reason;
+import io.davit.storage.encryption.provider.AesGcm;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.util.HexFormat;
+import javax.crypto.KDF;
+import javax.crypto.SecretKey;
+import javax.crypto.spec.HKDFParameterSpec;
+import javax.crypto.spec.SecretKeySpec;
+
+/** The keys of a repository, all derived from its own random one: each file has a key by its name, so no file can take the place of another. */
+public final class Secrets {
+
+    private static final byte[] NOTHING = {};
+
+    private final SecretKey root;
+
+    public Secrets(byte[] repositoryKey) {
+        this.root = new SecretKeySpec(repositoryKey, "Generic");
+    }
+
+    /** The file that lets a key open the repository. */
+    byte[] wrap(Key key) {
+        return key.wrap(root.getEncoded());
+    }
+
+    /** Encrypts a whole file. */
+    public byte[] seal(String name, byte[] content) {
+        try {
+            return AesGcm.encrypt(keyOf(name), NOTHING, NOTHING, content);
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    public byte[] open(Place place, String name, byte[] sealed) {
+        try {
+            return AesGcm.decrypt(keyOf(name), 0, NOTHING, sealed);
+        } catch (GeneralSecurityException e) {
+            throw new RepositoryException(
+                    Reason.Damaged,
+                    place + "/" + name + " is not what was written (it has " + sealed.length
+                            + " bytes now); bring it back from a copy, or delete it",
+                    e);
+        }
+    }
+
+    /** What stands for a text in the names of files, and tells nothing of it. */
+    public String pseudonym(String text, int bytes) {
+        return HexFormat.of().formatHex(derive("name\0" + text, bytes));
+    }
+
+    public SecretKey keyOf(String name) {
+        return new SecretKeySpec(derive("file\0" + name, Key.LENGTH), "AES");
+    }
+
+    public byte[] derive(String purpose, int length) {
+        try {
+            return KDF.getInstance("HKDF-SHA256")
+                    .deriveData(HKDFParameterSpec.expandOnly(root, purpose.getBytes(StandardCharsets.UTF_8), length));
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+}

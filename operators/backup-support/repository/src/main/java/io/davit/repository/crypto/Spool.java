@@ -1,0 +1,142 @@
+package io.davit.repository.crypto;
+
+import com.github.luben.zstd.Zstd;
+import io.davit.repository.error.RepositoryException;
+import io.davit.repository.error.RepositoryException.Reason;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.security.GeneralSecurityException;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+import javax.crypto.SecretKey;
+import javax.crypto.spec.SecretKeySpec;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Temporary storage for data that may not fit into the heap. Thread-safe.
+ *
+ * <p>The first few megabytes stay in memory. The rest goes to a temporary file, encrypted with a key that only this object has. On POSIX systems the file
+ * is unlinked as soon as it is open, so a killed process leaves nothing behind.
+ */
+public final class Spool implements AutoCloseable {
+
+    private static final int IN_MEMORY = 4 << 20;
+    private static final int COMPRESSION = 1;
+
+    /** Dirty pages count toward a container's memory limit, and cannot be reclaimed before they are written. */
+    private static final int MAX_DIRTY = 16 << 20;
+
+    private final Path directory;
+    private final SecretKey key = new SecretKeySpec(Key.random(), "AES");
+    private final AtomicInteger parts = new AtomicInteger();
+    private @Nullable FileChannel file;
+    private int inMemory;
+    private long size;
+    private long synced;
+    private boolean closed;
+
+    /** Spools to {@code java.io.tmpdir}. */
+    public Spool() {
+        this(Path.of(System.getProperty("java.io.tmpdir")));
+    }
+
+    Spool(Path directory) {
+        this.directory = directory;
+    }
+
+    /**
+     * Stores the content.
+     *
+     * @return reads it back, any number of times, until the spool is closed
+     * @throws RepositoryException if the temporary file cannot be written
+     */
+    public Supplier<byte[]> add(byte[] content) {
+        int plain = content.length;
+        byte[] compressed = Zstd.compress(content, COMPRESSION);
+        if (reserve(compressed.length)) {
+            return () -> Zstd.decompress(compressed, plain);
+        }
+        int number = parts.getAndIncrement();
+        byte[] sealed = Frames.seal(key, number, compressed);
+        int length = sealed.length;
+        long position = append(sealed);
+        return () -> Zstd.decompress(read(number, position, length), plain);
+    }
+
+    private synchronized boolean reserve(int bytes) {
+        boolean fits = bytes <= IN_MEMORY - inMemory;
+        inMemory += fits ? bytes : 0;
+        return fits;
+    }
+
+    private synchronized long append(byte[] sealed) {
+        try {
+            FileChannel channel = file();
+            long position = size;
+            for (ByteBuffer bytes = ByteBuffer.wrap(sealed); bytes.hasRemaining(); ) {
+                size += channel.write(bytes, size);
+            }
+            if (size - synced > MAX_DIRTY) {
+                channel.force(false);
+                synced = size;
+            }
+            return position;
+        } catch (IOException e) {
+            throw failure("write", e);
+        }
+    }
+
+    private byte[] read(int number, long position, int length) {
+        try {
+            ByteBuffer bytes = ByteBuffer.allocate(length);
+            while (bytes.hasRemaining()) {
+                if (file().read(bytes, position + bytes.position()) < 0) {
+                    throw new EOFException("the file is truncated");
+                }
+            }
+            return Frames.open(key, number, bytes.array());
+        } catch (IOException | GeneralSecurityException e) {
+            throw failure("read", e);
+        }
+    }
+
+    private synchronized FileChannel file() throws IOException {
+        if (closed) {
+            throw new IllegalStateException("the spool is closed");
+        }
+        if (file == null) {
+            file = FileChannel.open(
+                    Files.createTempFile(directory, "davit-spool-", ""),
+                    StandardOpenOption.READ,
+                    StandardOpenOption.WRITE,
+                    StandardOpenOption.DELETE_ON_CLOSE);
+        }
+        return file;
+    }
+
+    private RepositoryException failure(String verb, Exception cause) {
+        return new RepositoryException(
+                Reason.Unavailable,
+                "cannot %s a temporary file in %s (%s); the directory must be writable and have free space for the compressed objects"
+                        .formatted(verb, directory, cause),
+                cause);
+    }
+
+    @Override
+    public synchronized void close() {
+        closed = true;
+        if (file != null) {
+            try {
+                file.close();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+    }
+}

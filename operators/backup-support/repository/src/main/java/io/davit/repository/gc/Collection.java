@@ -1,0 +1,222 @@
+package io.davit.repository.gc;
+
+import io.davit.repository.blobstore.Place;
+import io.davit.repository.blobstore.Place.Stored;
+import io.davit.repository.crypto.Documents;
+import io.davit.repository.error.RepositoryException;
+import io.davit.repository.error.RepositoryException.Reason;
+import io.davit.repository.pack.Blocks;
+import io.davit.repository.pack.PackId;
+import io.davit.repository.run.Catalog;
+import io.davit.repository.run.Mark;
+import io.davit.repository.run.Slot;
+import io.davit.repository.transfer.Parallel;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Deletes packs that no run needs, while others write and collect.
+ *
+ * <pre>
+ * A writer                                     A collection
+ *   leaves its mark                              reads what earlier ones condemned
+ *   reads what is condemned                      lists the marks
+ *   looks for known chunks in manifests          lists the manifests: a writer without one is undecided
+ *   writes packs                                 deletes packs that are condemned and not needed
+ *   creates its manifest                         condemns packs that are not needed
+ *   removes its mark
+ * </pre>
+ *
+ * <p>A pack may go only if all who may use it know that it is condemned, or are decided: then their manifests are in the list and tell what they need. Who
+ * does not know left a mark before the condemnation was there, so it is in every list of marks that was made later, and one such list is enough. Who came
+ * after that does not use the pack.
+ *
+ * <p>A writer that is silent for too long is given up: its manifest's name is taken, so it can't complete its run any more. Only the next collection
+ * counts on that: where files are not made atomically, the manifest may still win. Clocks only tell when giving up is worthwhile; a wrong one costs at
+ * worst a run that is not complete.
+ */
+public final class Collection {
+
+    private final Place place;
+    private final Documents documents;
+    private final Catalog catalog;
+    private final Instant now;
+    private final Duration grace;
+
+    private final List<Stored> packs;
+    private final List<Stored> verifications;
+
+    /** By their files. */
+    private final Map<String, Condemned> earlier;
+
+    /** Those that are undecided, each with its latest sign of life. */
+    private final Map<Slot, String> writers;
+
+    private final Set<Slot> decided;
+    private final Set<String> needed;
+
+    /** @param grace for how long what is condemned stays, and writers may be silent */
+    public Collection(Place place, Documents documents, Catalog catalog, Instant now, Duration grace) {
+        this.place = place;
+        this.documents = documents;
+        this.catalog = catalog;
+        this.now = now;
+        this.grace = grace;
+        this.packs = place.list(PackId.FOLDER).stream()
+                .filter(file -> PackId.isPack(file.name()))
+                .toList();
+        this.verifications = place.list(Slot.VERIFICATIONS);
+        this.earlier = earlier();
+        this.writers = writers();
+        List<Stored> manifests = place.list(Slot.MANIFESTS);
+        this.decided = manifests.stream().map(file -> Slot.of(file.name())).collect(Collectors.toSet());
+        giveUpSilentWriters();
+        removeMarks();
+        this.needed = needed(manifests);
+    }
+
+    public Collected run() {
+        verifications.stream()
+                .filter(file -> !decided.contains(Slot.of(file.name())) && !catalog.isOfLostRun(file.name()))
+                .forEach(orphan -> place.delete(orphan.name()));
+        Set<String> deleted = deleteCondemned();
+        place.list(Blocks.DAMAGED).stream()
+                .filter(file -> names().noneMatch(Blocks.damagedPack(file.name())::equals))
+                .forEach(file -> place.delete(file.name()));
+        Set<String> condemned = condemn(deleted);
+        long freed = packs.stream()
+                .filter(pack -> deleted.contains(pack.name()))
+                .mapToLong(Stored::size)
+                .sum();
+        return new Collected(condemned.size(), deleted.size(), freed);
+    }
+
+    private Map<String, Condemned> earlier() {
+        Map<String, Condemned> read = Condemned.all(place, documents);
+        // A clock was wrong then or is now: they are worth nothing, and are written anew.
+        read.entrySet().removeIf(each -> {
+            boolean ofTheFuture = each.getValue().time().isAfter(now);
+            if (ofTheFuture) {
+                place.delete(each.getKey());
+            }
+            return ofTheFuture;
+        });
+        return read;
+    }
+
+    private Map<Slot, String> writers() {
+        return place.list(Slot.MARKS).stream()
+                .map(Stored::name)
+                .collect(Collectors.toMap(
+                        Slot::of, sign -> sign, (one, other) -> one.compareTo(other) > 0 ? one : other));
+    }
+
+    private void giveUpSilentWriters() {
+        writers.forEach((writer, sign) -> {
+            boolean silent = ripe().anyMatch(
+                            each -> sign.equals(each.getValue().writers().get(writer.name())));
+            if (silent && !decided.contains(writer)) {
+                place.create(writer.manifest(), Slot.GIVEN_UP);
+            }
+        });
+    }
+
+    private void removeMarks() {
+        writers.keySet().stream().filter(decided::contains).forEach(writer -> Mark.remove(place, writer));
+        writers.keySet().removeAll(decided);
+    }
+
+    private Set<String> needed(List<Stored> manifests) {
+        Set<String> all = ConcurrentHashMap.newKeySet();
+        Parallel.map(place.requests(), Catalog.complete(manifests), slot -> all.addAll(neededBy(slot)));
+        return all;
+    }
+
+    /** What is damaged is not skipped: it may be brought back, and would need its packs then. */
+    private Set<String> neededBy(Slot slot) {
+        try {
+            return catalog.manifest(slot).packs().keySet().stream()
+                    .map(PackId::file)
+                    .collect(Collectors.toSet());
+        } catch (RepositoryException e) {
+            if (e.reason() == Reason.Missing) {
+                return Set.of();
+            }
+            throw e;
+        }
+    }
+
+    private Set<String> deleteCondemned() {
+        Set<String> deleted = new HashSet<>();
+        // Another collection may be ahead: what it removed from the list may be in use again.
+        Set<String> present =
+                place.list(Condemned.FOLDER).stream().map(Stored::name).collect(Collectors.toSet());
+        Map<String, Condemned> known = ripe().filter(each -> present.contains(each.getKey()))
+                .filter(each -> isKnownToAllWriters(each.getKey()))
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+        known.values()
+                .forEach(condemned -> names().filter(condemned.packs()::contains)
+                        .filter(Predicate.not(needed::contains))
+                        .forEach(deleted::add));
+        delete(deleted);
+        delete(known.keySet());
+        earlier.keySet().removeAll(known.keySet());
+        return deleted;
+    }
+
+    private void delete(Set<String> files) {
+        Parallel.map(place.requests(), List.copyOf(files), file -> {
+            place.delete(file);
+            return file;
+        });
+    }
+
+    private boolean isKnownToAllWriters(String condemned) {
+        Stream<Set<String>> listsMadeLater = earlier.values().stream()
+                .filter(each -> each.after().contains(condemned))
+                .map(each -> each.writers().keySet());
+        Set<String> undecided = writers.keySet().stream().map(Slot::name).collect(Collectors.toSet());
+        return undecided.isEmpty()
+                || listsMadeLater.anyMatch(list -> list.stream().noneMatch(undecided::contains));
+    }
+
+    private Set<String> condemn(Set<String> deleted) {
+        Set<Long> atWork = writers.keySet().stream().map(Slot::writer).collect(Collectors.toSet());
+        Set<String> condemned = names().filter(pack -> !needed.contains(pack) && !deleted.contains(pack))
+                .filter(pack -> !atWork.contains(PackId.of(pack).writer()))
+                .filter(pack ->
+                        earlier.values().stream().noneMatch(each -> each.packs().contains(pack)))
+                .collect(Collectors.toSet());
+        Map<String, String> signs = new HashMap<>();
+        writers.forEach((writer, sign) -> signs.put(writer.name(), sign));
+        boolean news = !earlier.values().stream()
+                .flatMap(each -> each.writers().entrySet().stream())
+                .collect(Collectors.toSet())
+                .containsAll(signs.entrySet());
+        if (news || !condemned.isEmpty()) {
+            documents.create(
+                    Condemned.FOLDER + UUID.randomUUID(),
+                    new Condemned(now, Set.copyOf(earlier.keySet()), signs, condemned).toJson());
+        }
+        return condemned;
+    }
+
+    private Stream<String> names() {
+        return packs.stream().map(Stored::name);
+    }
+
+    private Stream<Map.Entry<String, Condemned>> ripe() {
+        return earlier.entrySet().stream()
+                .filter(each -> !now.isBefore(each.getValue().time().plus(grace)));
+    }
+}

@@ -1,0 +1,71 @@
+package io.davit.repository.gc;
+
+import io.davit.model.json.Json;
+import io.davit.repository.blobstore.Place;
+import io.davit.repository.blobstore.Place.Stored;
+import io.davit.repository.crypto.Documents;
+import io.davit.repository.error.RepositoryException;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * What a collection found.
+ *
+ * @param time by its clock
+ * @param after the earlier ones that were there before it looked for writers
+ * @param writers those that were at work, each with its latest sign of life
+ * @param packs that nothing needed. Who begins to write now does not use them any more.
+ */
+public record Condemned(Instant time, Set<String> after, Map<String, String> writers, Set<String> packs) {
+
+    public static final String FOLDER = "condemned/";
+
+    /** Stands for a damaged file, which may have named any pack. The next collection deletes it as one of the future. */
+    private static final Condemned UNKNOWN = new Condemned(Instant.MAX, Set.of(), Map.of(), Set.of());
+
+    ObjectNode toJson() {
+        ObjectNode json = Json.object().put("time", time.toString());
+        after.forEach(json.putArray("after")::add);
+        ObjectNode signs = json.putObject("writers");
+        writers.forEach(signs::put);
+        packs.forEach(json.putArray("packs")::add);
+        return json;
+    }
+
+    /** All that there are, by their files. */
+    public static Map<String, Condemned> all(Place place, Documents documents) {
+        Map<String, Condemned> all = new HashMap<>();
+        for (Stored file : place.list(FOLDER)) {
+            try {
+                all.put(file.name(), of(documents.read(file.name())));
+            } catch (RepositoryException e) {
+                switch (e.reason()) {
+                    case Missing -> {}
+                    case Damaged -> all.put(file.name(), UNKNOWN);
+                    default -> throw e;
+                }
+            }
+        }
+        return all;
+    }
+
+    public boolean isUnknown() {
+        return equals(UNKNOWN);
+    }
+
+    private static Condemned of(ObjectNode json) {
+        Set<String> after = new HashSet<>();
+        json.path("after").forEach(each -> after.add(each.asString()));
+        Map<String, String> writers = new HashMap<>();
+        json.path("writers")
+                .properties()
+                .forEach(each -> writers.put(each.getKey(), each.getValue().asString()));
+        Set<String> packs = new HashSet<>();
+        json.path("packs").forEach(each -> packs.add(each.asString()));
+        return new Condemned(Instant.parse(json.path("time").asString()), after, writers, packs);
+    }
+}

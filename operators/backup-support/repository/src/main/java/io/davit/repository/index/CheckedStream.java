@@ -1,0 +1,53 @@
+package io.davit.repository.index;
+
+import io.davit.repository.chunk.Hash;
+import io.davit.repository.error.RepositoryException;
+import io.davit.repository.error.RepositoryException.Reason;
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.security.MessageDigest;
+
+/** The content of an entry. It does not end well unless it was what the entry says. */
+public final class CheckedStream extends FilterInputStream {
+
+    private final Item item;
+    private final MessageDigest digest = Hash.digest();
+    private boolean checked;
+
+    public CheckedStream(InputStream content, Item item) {
+        super(content);
+        this.item = item;
+    }
+
+    @Override
+    public int read() throws IOException {
+        byte[] one = new byte[1];
+        return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
+    }
+
+    @Override
+    public int read(byte[] bytes, int from, int length) throws IOException {
+        int read = in.read(bytes, from, length);
+        if (read > 0) {
+            Hash.update(digest, bytes, from, read);
+        } else if (read < 0 && !checked) {
+            if (!Hash.of(digest).equals(item.hash())) {
+                throw new RepositoryException(
+                        Reason.Damaged, "the content of " + item.path() + " is not what was written; make a new run");
+            }
+            checked = true;
+        }
+        return read;
+    }
+
+    @Override
+    public long skip(long count) throws IOException {
+        return readNBytes(Math.clamp(count, 0, 1 << 16)).length;
+    }
+
+    @Override
+    public boolean markSupported() {
+        return false;
+    }
+}

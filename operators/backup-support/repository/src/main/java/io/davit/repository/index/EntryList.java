@@ -1,0 +1,86 @@
+package io.davit.repository.index;
+
+import io.davit.repository.chunk.Hash;
+import io.davit.repository.pack.Location;
+import io.davit.repository.pack.Packer;
+import io.davit.repository.pack.Placed;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+
+/**
+ * Writes the sorted list of a run's entries: a tree of pages, which are chunks like all others.
+ *
+ * <p>Pages are short, since all of a page is stored again when one of its entries changes, and hashes do not compress. A page ends where the hash of a path says so, not after some number of entries. So a run that changes little has the same pages as the one before it,
+ * and stores only the few that differ.
+ */
+public final class EntryList {
+
+    private static final int SHORTEST = 2;
+    private static final int AVERAGE = 5;
+    private static final int LONGEST = 128;
+
+    private final Packer packer;
+
+    /** @param height the levels below the page; 0 if it has entries */
+    public record Root(Location page, int height) {}
+
+    /** @param path the first one on the page */
+    private record Page(String path, Placed chunk) {
+
+        void write(ListWriter list) {
+            list.path(path).location(chunk.location());
+        }
+    }
+
+    public EntryList(Packer packer) {
+        this.packer = packer;
+    }
+
+    public Root write(Iterator<Item> items) {
+        int height = 0;
+        List<Page> pages = pages(items, Item::path, Item::write, height);
+        while (pages.size() > 1) {
+            height++;
+            pages = pages(pages.iterator(), Page::path, Page::write, height);
+        }
+        return new Root(pages.getFirst().chunk().location(), height);
+    }
+
+    private <T> List<Page> pages(
+            Iterator<T> values, Function<T, String> path, BiConsumer<T, ListWriter> write, int height) {
+        List<Page> pages = new ArrayList<>();
+        ListWriter list = new ListWriter();
+        String first = "";
+        int length = 0;
+        while (values.hasNext()) {
+            T value = values.next();
+            if (length == 0) {
+                first = path.apply(value);
+            }
+            write.accept(value, list);
+            length++;
+            if (endsPage(path.apply(value), height, length)) {
+                pages.add(page(first, list));
+                length = 0;
+            }
+        }
+        if (length > 0 || pages.isEmpty()) {
+            pages.add(page(first, list));
+        }
+        packer.placeAll();
+        return pages;
+    }
+
+    private Page page(String first, ListWriter list) {
+        byte[] chunk = list.take();
+        return new Page(first, packer.store(Hash.of(chunk, chunk.length), chunk, false));
+    }
+
+    private static boolean endsPage(String path, int height, int length) {
+        int spread = (path.hashCode() + height) * 0x9e3779b9;
+        return length >= LONGEST || (length >= SHORTEST && (spread >>> 16) % AVERAGE == 0);
+    }
+}

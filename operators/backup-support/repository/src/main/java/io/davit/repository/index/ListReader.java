@@ -1,0 +1,96 @@
+package io.davit.repository.index;
+
+import com.google.protobuf.CodedInputStream;
+import io.davit.repository.chunk.Hash;
+import io.davit.repository.error.RepositoryException;
+import io.davit.repository.error.RepositoryException.Reason;
+import io.davit.repository.pack.Location;
+import io.davit.repository.pack.PackId;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import org.jspecify.annotations.Nullable;
+
+/** Reads what a {@link ListWriter} wrote, in the same order. */
+public final class ListReader {
+
+    private static final int BUFFER = 4096;
+
+    private final CodedInputStream in;
+    private String path = "";
+    private @Nullable Location location;
+
+    private interface Step<T> {
+        T read() throws IOException;
+    }
+
+    ListReader(InputStream in) {
+        this.in = CodedInputStream.newInstance(in, BUFFER);
+        // it counts to 2 GiB otherwise
+        this.in.setSizeLimit(Integer.MAX_VALUE);
+    }
+
+    public ListReader(byte[] bytes) {
+        this(new ByteArrayInputStream(bytes));
+    }
+
+    boolean isAtEnd() {
+        return read(() -> {
+            in.resetSizeCounter();
+            return in.isAtEnd();
+        });
+    }
+
+    String path() {
+        return read(() -> {
+            path = path.substring(0, in.readUInt32()) + in.readString();
+            return path;
+        });
+    }
+
+    Hash hash() {
+        return read(() -> Hash.read(in));
+    }
+
+    long number() {
+        return read(in::readUInt64);
+    }
+
+    public Location location() {
+        return read(() -> {
+            Location next = next();
+            location = next;
+            return next;
+        });
+    }
+
+    private Location next() throws IOException {
+        int kind = in.readUInt32();
+        if (kind == ListWriter.NEW_PACK) {
+            PackId pack = new PackId(in.readFixed64(), in.readUInt32());
+            return new Location(pack, in.readUInt32(), in.readUInt32(), in.readUInt32(), in.readUInt32());
+        }
+        Location before = location;
+        if (before == null) {
+            throw new IOException("the first location follows none");
+        }
+        if (kind == ListWriter.SAME_PACK) {
+            int offset = before.offset() + before.length() + in.readSInt32();
+            return new Location(before.pack(), offset, in.readUInt32(), in.readUInt32(), in.readUInt32());
+        }
+        int position = before.position() + before.size() + in.readSInt32();
+        return new Location(before.pack(), before.offset(), before.length(), position, in.readUInt32());
+    }
+
+    private static <T> T read(Step<T> step) {
+        try {
+            return step.read();
+        } catch (IOException | StringIndexOutOfBoundsException e) {
+            throw new RepositoryException(
+                    Reason.Damaged,
+                    "a list of the run is not one that this version can read (" + e.getMessage()
+                            + "); use the newest one",
+                    e);
+        }
+    }
+}

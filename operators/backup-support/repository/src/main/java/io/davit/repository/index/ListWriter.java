@@ -1,0 +1,96 @@
+package io.davit.repository.index;
+
+import com.google.protobuf.CodedOutputStream;
+import io.davit.repository.chunk.Hash;
+import io.davit.repository.pack.Location;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import org.jspecify.annotations.Nullable;
+
+/** Writes lists in few bytes: what a value shares with the one before it is left out. {@link ListReader} reads them. */
+public final class ListWriter {
+
+    static final int NEW_PACK = 0;
+    static final int SAME_PACK = 1;
+    static final int SAME_BLOCK = 2;
+
+    private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    private final CodedOutputStream out = CodedOutputStream.newInstance(bytes, 512);
+    private String path = "";
+    private @Nullable Location location;
+
+    private interface Step {
+        void write() throws IOException;
+    }
+
+    ListWriter path(String next) {
+        int shared = 0;
+        int most = Math.min(path.length(), next.length());
+        while (shared < most && path.charAt(shared) == next.charAt(shared)) {
+            shared++;
+        }
+        // half of a pair is no text of its own
+        int kept = shared > 0 && Character.isHighSurrogate(next.charAt(shared - 1)) ? shared - 1 : shared;
+        path = next;
+        return write(() -> {
+            out.writeUInt32NoTag(kept);
+            out.writeStringNoTag(next.substring(kept));
+        });
+    }
+
+    public ListWriter hash(Hash hash) {
+        return write(() -> hash.write(out));
+    }
+
+    ListWriter number(long number) {
+        return write(() -> out.writeUInt64NoTag(number));
+    }
+
+    public ListWriter location(Location next) {
+        Location before = location;
+        location = next;
+        return write(() -> {
+            if (before != null && before.sharesBlock(next)) {
+                out.writeUInt32NoTag(SAME_BLOCK);
+                out.writeSInt32NoTag(next.position() - before.position() - before.size());
+            } else {
+                block(before, next);
+                out.writeUInt32NoTag(next.length());
+                out.writeUInt32NoTag(next.position());
+            }
+            out.writeUInt32NoTag(next.size());
+        });
+    }
+
+    private void block(@Nullable Location before, Location next) throws IOException {
+        if (before != null && before.pack().equals(next.pack())) {
+            out.writeUInt32NoTag(SAME_PACK);
+            out.writeSInt32NoTag(next.offset() - before.offset() - before.length());
+        } else {
+            out.writeUInt32NoTag(NEW_PACK);
+            out.writeFixed64NoTag(next.pack().writer());
+            out.writeUInt32NoTag(next.pack().number());
+            out.writeUInt32NoTag(next.offset());
+        }
+    }
+
+    /** What was written; the writer begins anew. */
+    public byte[] take() {
+        write(out::flush);
+        byte[] taken = bytes.toByteArray();
+        bytes.reset();
+        path = "";
+        location = null;
+        return taken;
+    }
+
+    private ListWriter write(Step step) {
+        try {
+            step.write();
+            return this;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

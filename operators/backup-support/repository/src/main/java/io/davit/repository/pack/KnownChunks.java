@@ -1,0 +1,96 @@
+package io.davit.repository.pack;
+
+import io.davit.repository.chunk.Hash;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Where chunks are by their hashes. A million take 60 MB: they are kept as plain numbers, in a table with open addressing. */
+public final class KnownChunks {
+
+    private static final int HASH = 3;
+    private static final int PLACE = 5;
+
+    private final List<PackId> packs = new ArrayList<>();
+    private final Map<PackId, Integer> numbers = new HashMap<>();
+
+    /** Three quarters of each hash, which are as good as the whole. */
+    private long[] hashes = new long[1024 * HASH];
+
+    /** The pack's number from 1 on, offset, length, position, size; all 0 where there is none. */
+    private int[] places = new int[1024 * PLACE];
+
+    private int size;
+
+    @Nullable
+    Location find(Hash hash) {
+        int at = slot(hash.first(), hash.second(), hash.third()) * PLACE;
+        return places[at] == 0
+                ? null
+                : new Location(
+                        packs.get(places[at] - 1), places[at + 1], places[at + 2], places[at + 3], places[at + 4]);
+    }
+
+    public void add(Hash hash, Location location) {
+        if (size * 5L >= places.length / PLACE * 4L) {
+            grow();
+        }
+        int slot = slot(hash.first(), hash.second(), hash.third());
+        if (places[slot * PLACE] != 0) {
+            return;
+        }
+        size++;
+        set(slot, hash.first(), hash.second(), hash.third());
+        int at = slot * PLACE;
+        places[at] = numbers.computeIfAbsent(location.pack(), pack -> {
+            packs.add(pack);
+            return packs.size();
+        });
+        places[at + 1] = location.offset();
+        places[at + 2] = location.length();
+        places[at + 3] = location.position();
+        places[at + 4] = location.size();
+    }
+
+    public int size() {
+        return size;
+    }
+
+    private void set(int slot, long first, long second, long third) {
+        hashes[slot * HASH] = first;
+        hashes[slot * HASH + 1] = second;
+        hashes[slot * HASH + 2] = third;
+    }
+
+    /** Where the hash is, or would be. */
+    private int slot(long first, long second, long third) {
+        int slots = places.length / PLACE;
+        int slot = (int) Math.unsignedMultiplyHigh(first, slots);
+        while (places[slot * PLACE] != 0
+                && (hashes[slot * HASH] != first
+                        || hashes[slot * HASH + 1] != second
+                        || hashes[slot * HASH + 2] != third)) {
+            slot = slot + 1 == slots ? 0 : slot + 1;
+        }
+        return slot;
+    }
+
+    private void grow() {
+        long[] oldHashes = hashes;
+        int[] oldPlaces = places;
+        int slots = places.length / PLACE;
+        int more = Math.toIntExact(slots + (long) slots / 2);
+        hashes = new long[Math.multiplyExact(more, HASH)];
+        places = new int[Math.multiplyExact(more, PLACE)];
+        for (int old = 0; old < slots; old++) {
+            if (oldPlaces[old * PLACE] != 0) {
+                int from = old * HASH;
+                int slot = slot(oldHashes[from], oldHashes[from + 1], oldHashes[from + 2]);
+                set(slot, oldHashes[from], oldHashes[from + 1], oldHashes[from + 2]);
+                System.arraycopy(oldPlaces, old * PLACE, places, slot * PLACE, PLACE);
+            }
+        }
+    }
+}

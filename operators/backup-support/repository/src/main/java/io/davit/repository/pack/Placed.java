@@ -1,0 +1,24 @@
+package io.davit.repository.pack;
+
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** A chunk that gets its location when its block is full. */
+public final class Placed {
+
+    private volatile @Nullable Location location;
+
+    Placed() {}
+
+    public Placed(Location location) {
+        this.location = location;
+    }
+
+    void at(Location found) {
+        location = found;
+    }
+
+    public Location location() {
+        return Objects.requireNonNull(location, "its block was not written yet");
+    }
+}

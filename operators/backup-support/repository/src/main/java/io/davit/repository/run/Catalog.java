@@ -1,0 +1,273 @@
+package io.davit.repository.run;
+
+import io.davit.model.json.Json;
+import io.davit.repository.blobstore.Place;
+import io.davit.repository.blobstore.Place.Stored;
+import io.davit.repository.crypto.Documents;
+import io.davit.repository.error.RepositoryException;
+import io.davit.repository.error.RepositoryException.Reason;
+import io.davit.repository.transfer.Parallel;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The complete runs. Each file is read once; what is remembered of a manifest is the run, without its packs. */
+public final class Catalog {
+
+    /** Of two at the same time, the one that failed counts. */
+    private static final Comparator<Verification> LATEST =
+            Comparator.comparing(Verification::time).thenComparing(Verification::passed, Comparator.reverseOrder());
+
+    private static final Comparator<Run> NEWEST_FIRST = Comparator.comparing(Run::started)
+            .thenComparing(run -> run.id().toString())
+            .reversed();
+
+    /** In a verification: when its run started. */
+    private static final String STARTED = "started";
+
+    private final Place place;
+    private final Documents documents;
+    private final Map<String, Run> runs = new ConcurrentHashMap<>();
+    private final Map<String, Verification> verifications = new ConcurrentHashMap<>();
+
+    /**
+     * @param doubtful runs whose verification is damaged, without it
+     * @param problems what is damaged and so not among the runs
+     */
+    public record Listing(List<Run> runs, List<Run> doubtful, List<RepositoryException> problems) {
+
+        /** Both kinds, newest first. */
+        public List<Run> readable() {
+            return Stream.concat(runs.stream(), doubtful.stream())
+                    .sorted(NEWEST_FIRST)
+                    .toList();
+        }
+    }
+
+    public Catalog(Place place, Documents documents) {
+        this.place = place;
+        this.documents = documents;
+    }
+
+    /** @param beginning of the slots' names */
+    public List<Slot> slots(String beginning) {
+        return complete(place.list(Slot.MANIFESTS + beginning));
+    }
+
+    /** The slots that have a run. */
+    public static List<Slot> complete(List<Stored> manifests) {
+        return manifests.stream()
+                .filter(file -> file.size() != Slot.GIVEN_UP.length)
+                .map(file -> Slot.of(file.name()))
+                .toList();
+    }
+
+    public Manifest manifest(Slot slot) {
+        return Manifest.of(documents.read(slot.manifest()));
+    }
+
+    /** Newest first. */
+    public Listing list(String beginning) {
+        Map<Slot, List<String>> verified = verified(beginning);
+        List<Slot> slots = slots(beginning);
+        forgetAllBut(slots, verified, beginning);
+        List<Run> doubtful = Collections.synchronizedList(new ArrayList<>());
+        List<RepositoryException> problems = Collections.synchronizedList(new ArrayList<>());
+        List<Run> found = Parallel.map(
+                        place.requests(),
+                        slots,
+                        slot -> run(slot, verified.getOrDefault(slot, List.of()), doubtful, problems))
+                .stream()
+                .flatMap(Optional::stream)
+                .sorted(NEWEST_FIRST)
+                .toList();
+        return new Listing(found, List.copyOf(doubtful), List.copyOf(problems));
+    }
+
+    /** Empty if the run was deleted meanwhile, or is damaged, which is a problem. */
+    private Optional<Run> run(
+            Slot slot, List<String> verified, List<Run> doubtful, List<RepositoryException> problems) {
+        Optional<Run> readable = Optional.empty();
+        try {
+            Run run = run(slot);
+            readable = Optional.of(with(Optional.empty(), run));
+            return verified.isEmpty()
+                    ? readable
+                    : latest(slot, verified).map(verification -> with(Optional.of(verification), run));
+        } catch (RepositoryException e) {
+            switch (e.reason()) {
+                case Missing -> {}
+                case Damaged -> {
+                    problems.add(e);
+                    readable.ifPresent(doubtful::add);
+                }
+                default -> throw e;
+            }
+            return Optional.empty();
+        }
+    }
+
+    private Run run(Slot slot) {
+        return remembered(runs, slot.manifest(), _ -> manifest(slot).run());
+    }
+
+    /** The first damaged or lost file that hides a run which may have started after this time. */
+    public Optional<RepositoryException> damageAfter(String beginning, Instant time) {
+        Map<Slot, List<String>> verified = verified(beginning);
+        Set<Slot> slots = new HashSet<>(slots(beginning));
+        slots.addAll(verified.keySet());
+        return slots.stream()
+                .flatMap(slot -> damageAfter(slot, verified.getOrDefault(slot, List.of()), time).stream())
+                .findFirst();
+    }
+
+    private Optional<RepositoryException> damageAfter(Slot slot, List<String> verified, Instant time) {
+        boolean readable = false;
+        try {
+            boolean newer = run(slot).started().isAfter(time);
+            readable = true;
+            if (newer) {
+                latest(slot, verified);
+            }
+            return Optional.empty();
+        } catch (RepositoryException e) {
+            if (e.reason() != Reason.Damaged && e.reason() != Reason.Missing) {
+                throw e;
+            }
+            // A lost manifest shows only in the verifications that it leaves behind.
+            boolean matters = readable
+                    ? e.reason() == Reason.Damaged
+                    : started(verified).map(time::isBefore).orElse(e.reason() == Reason.Damaged);
+            return matters ? Optional.of(e) : Optional.empty();
+        }
+    }
+
+    /** Whether the verification without a manifest is all that shows that the newest run of a series is lost. */
+    public boolean isOfLostRun(String verification) {
+        return started(List.of(verification))
+                .flatMap(lost -> list(Slot.of(verification).series()).readable().stream()
+                        .findFirst()
+                        .filter(newest -> newest.started().isBefore(lost)))
+                .isPresent();
+    }
+
+    /** When a run started at the latest, according to its verifications. */
+    private Optional<Instant> started(List<String> verified) {
+        for (String file : verified) {
+            try {
+                ObjectNode json = documents.read(file);
+                return Optional.of(Instant.parse(
+                        json.path(json.has(STARTED) ? STARTED : "time").asString()));
+            } catch (RepositoryException e) {
+                if (e.reason() != Reason.Damaged && e.reason() != Reason.Missing) {
+                    throw e;
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Map<Slot, List<String>> verified(String beginning) {
+        return place.list(Slot.VERIFICATIONS + beginning).stream()
+                .map(Stored::name)
+                .collect(Collectors.groupingBy(Slot::of));
+    }
+
+    private Optional<Verification> latest(Slot slot, List<String> files) {
+        try {
+            return latest(files);
+        } catch (RepositoryException perhapsReplaced) {
+            return latest(verifications(slot));
+        }
+    }
+
+    private Optional<Verification> latest(List<String> files) {
+        return files.stream()
+                .map(file -> remembered(verifications, file, this::verification))
+                .max(LATEST);
+    }
+
+    private List<String> verifications(Slot slot) {
+        return place.list(slot.verifications()).stream().map(Stored::name).toList();
+    }
+
+    /** Adds what became of verifying the run. Earlier results go, also those of a clock that was ahead. */
+    public void add(Slot slot, Verification verification) {
+        List<String> before = verifications(slot);
+        ObjectNode json = Json.object()
+                .put(STARTED, run(slot).started().toString())
+                .put("time", verification.time().toString())
+                .put("passed", verification.passed())
+                .put("compared", verification.compared())
+                .put("message", verification.message())
+                .put("unrestorable", verification.unrestorable());
+        ObjectNode causes = json.putObject("unrestorableObjects");
+        verification.unrestorableObjects().forEach(each -> causes.put(each.object(), each.cause()));
+        // Twice: a run whose only result was lost would look untested, and a restore would use an older one.
+        for (int copy = 0; copy < 2; copy++) {
+            documents.create(
+                    slot.verifications()
+                            + Long.toHexString(ThreadLocalRandom.current().nextLong()),
+                    json);
+        }
+        before.forEach(place::delete);
+    }
+
+    private Verification verification(String file) {
+        ObjectNode json = documents.read(file);
+        return new Verification(
+                Instant.parse(json.path("time").asString()),
+                json.path("passed").asBoolean(),
+                json.path("compared").asLong(),
+                json.path("message").asString(),
+                json.path("unrestorable").asLong(0),
+                json.path("unrestorableObjects").properties().stream()
+                        .map(each -> new Verification.Unrestorable(
+                                each.getKey(), each.getValue().asString()))
+                        .toList());
+    }
+
+    private static <T> T remembered(Map<String, T> memory, String file, Function<String, T> read) {
+        T known = memory.get(file);
+        if (known != null) {
+            return known;
+        }
+        T value = read.apply(file);
+        memory.put(file, value);
+        return value;
+    }
+
+    private void forgetAllBut(List<Slot> slots, Map<Slot, List<String>> verified, String beginning) {
+        Set<String> present = new HashSet<>();
+        slots.forEach(slot -> present.add(slot.manifest()));
+        verified.values().forEach(present::addAll);
+        runs.keySet().removeIf(file -> file.startsWith(Slot.MANIFESTS + beginning) && !present.contains(file));
+        verifications
+                .keySet()
+                .removeIf(file -> file.startsWith(Slot.VERIFICATIONS + beginning) && !present.contains(file));
+    }
+
+    private static Run with(Optional<Verification> verification, Run run) {
+        return new Run(
+                run.id(),
+                run.started(),
+                run.completed(),
+                run.entries(),
+                run.bytes(),
+                run.storedBytes(),
+                run.facts().deepCopy(),
+                verification);
+    }
+}

@@ -1,0 +1,63 @@
+package io.davit.repository.run;
+
+import io.davit.repository.blobstore.Place;
+import io.davit.repository.blobstore.Place.Stored;
+import io.davit.repository.error.RepositoryException;
+import io.davit.repository.error.RepositoryException.Reason;
+import io.davit.repository.pack.PackId;
+import io.davit.repository.run.Manifest.Pack;
+import io.davit.repository.transfer.Parallel;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** Looks for damage that lists and manifests show. */
+public final class Inspection {
+
+    private final Place place;
+    private final Catalog catalog;
+
+    public Inspection(Place place, Catalog catalog) {
+        this.place = place;
+        this.catalog = catalog;
+    }
+
+    public List<RepositoryException> problems() {
+        List<RepositoryException> problems = new ArrayList<>(catalog.list("").problems());
+        // in this order, since runs may be completed meanwhile
+        List<Slot> slots = catalog.slots("");
+        Map<String, Long> packs = sizes(place);
+        Parallel.map(place.requests(), slots, slot -> problems(slot, packs)).forEach(problems::addAll);
+        return problems;
+    }
+
+    private List<RepositoryException> problems(Slot slot, Map<String, Long> packs) {
+        List<RepositoryException> problems = new ArrayList<>();
+        try {
+            Manifest manifest = catalog.manifest(slot);
+            manifest.packs().forEach((id, pack) -> check(manifest.run().id(), id, pack, packs, problems));
+        } catch (RepositoryException e) {
+            if (e.reason() != Reason.Missing && e.reason() != Reason.Damaged) {
+                throw e;
+            }
+        }
+        return problems;
+    }
+
+    public static Map<String, Long> sizes(Place place) {
+        return place.list(PackId.FOLDER).stream().collect(Collectors.toMap(Stored::name, Stored::size));
+    }
+
+    private void check(RunId run, PackId id, Pack pack, Map<String, Long> packs, List<RepositoryException> problems) {
+        String file = id.file();
+        Long size = packs.get(file);
+        if (size == null || size != pack.stored()) {
+            problems.add(new RepositoryException(
+                    size == null ? Reason.Missing : Reason.Damaged,
+                    place + "/" + file
+                            + (size == null ? " is not there" : " has " + size + " bytes of " + pack.stored())
+                            + ", and the run " + run + " needs it; bring it back from a copy, or make a new run"));
+        }
+    }
+}

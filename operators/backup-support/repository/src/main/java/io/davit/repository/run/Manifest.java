@@ -1,0 +1,98 @@
+package io.davit.repository.run;
+
+import io.davit.model.json.Json;
+import io.davit.repository.index.EntryList;
+import io.davit.repository.index.ListReader;
+import io.davit.repository.index.ListWriter;
+import io.davit.repository.pack.PackId;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * What makes a run: it is there when its manifest is.
+ *
+ * @param run without verification, which comes later
+ * @param list where the list of entries begins
+ * @param packs all that the run needs
+ */
+public record Manifest(Run run, EntryList.Root list, Map<PackId, Pack> packs) {
+
+    /**
+     * @param stored its size
+     * @param plain the size of what is in it
+     * @param used how much of that the run needs
+     */
+    public record Pack(long stored, long plain, long used) {
+
+        /** Of other packs the run would be better off with copies of what it needs: they can go when older runs go. */
+        public boolean isWellUsed() {
+            return used * 4 >= plain;
+        }
+    }
+
+    ObjectNode toJson() {
+        ObjectNode json = Json.object()
+                .put("series", run.id().series())
+                .put("name", run.id().name())
+                .put("started", run.started().toString())
+                .put("completed", run.completed().toString())
+                .put("entries", run.entries())
+                .put("bytes", run.bytes())
+                .put("storedBytes", run.storedBytes())
+                .put("list", new ListWriter().location(list.page()).take())
+                .put("height", list.height());
+        json.set("facts", run.facts());
+        Map<String, Map<Integer, Pack>> byWriter = new TreeMap<>();
+        packs.forEach(
+                (id, pack) -> byWriter.computeIfAbsent(HexFormat.of().toHexDigits(id.writer()), _ -> new TreeMap<>())
+                        .put(id.number(), pack));
+        ObjectNode written = json.putObject("packs");
+        byWriter.forEach((writer, numbers) -> {
+            ArrayNode list = written.putArray(writer);
+            numbers.forEach((number, pack) -> list.addArray()
+                    .add(number)
+                    .add(pack.stored())
+                    .add(pack.plain())
+                    .add(pack.used()));
+        });
+        return json;
+    }
+
+    static Manifest of(ObjectNode json) {
+        Run run = new Run(
+                new RunId(json.path("series").asString(), json.path("name").asString()),
+                Instant.parse(json.path("started").asString()),
+                Instant.parse(json.path("completed").asString()),
+                json.path("entries").asLong(),
+                json.path("bytes").asLong(),
+                json.path("storedBytes").asLong(),
+                (ObjectNode) json.path("facts"),
+                Optional.empty());
+        Map<PackId, Pack> packs = new HashMap<>();
+        json.path("packs").properties().forEach(writer -> {
+            long number = HexFormat.fromHexDigitsToLong(writer.getKey());
+            for (JsonNode pack : writer.getValue()) {
+                packs.put(
+                        new PackId(number, pack.path(0).asInt()),
+                        new Pack(
+                                pack.path(1).asLong(),
+                                pack.path(2).asLong(),
+                                pack.path(3).asLong()));
+            }
+        });
+        byte[] page = Base64.getDecoder().decode(json.path("list").asString());
+        return new Manifest(
+                run,
+                new EntryList.Root(
+                        new ListReader(page).location(), json.path("height").asInt()),
+                packs);
+    }
+}

@@ -1,0 +1,97 @@
+package io.davit.repository.blobstore;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.davit.repository.error.RepositoryException;
+import io.davit.repository.error.RepositoryException.Reason;
+import java.io.IOException;
+import java.util.Collections;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class S3FailureTest {
+
+    private static final int ATTEMPTS = 2;
+
+    private OldS3Server server;
+    private S3Place place;
+
+    @BeforeEach
+    void start() throws IOException {
+        server = new OldS3Server();
+        place = new S3Place(server.bucket(), ATTEMPTS);
+    }
+
+    @AfterEach
+    void stop() {
+        place.close();
+        server.close();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "403 AccessDenied, Denied, check the credentials",
+        "403 QuotaExceeded, NoSpace, raise the quota",
+        "404 NoSuchBucket, Missing, there is no bucket bucket; make it first",
+        "404 NoSuchKey, Missing, s3://bucket/runs/a is not there",
+        "503 SlowDown, Unavailable, try again later",
+        "507 InsufficientStorage, NoSpace, make room on the server"
+    })
+    void failuresSayWhatHelps(String answer, Reason reason, String help) {
+        server.failures.addAll(Collections.nCopies(ATTEMPTS, answer));
+        assertThatThrownBy(() -> place.read("runs/a"))
+                .isInstanceOfSatisfying(
+                        RepositoryException.class, e -> assertThat(e.reason()).isEqualTo(reason))
+                .hasMessageContaining(help)
+                .hasMessageNotContaining("test-secret");
+    }
+
+    @Test
+    void aServerThatIsBusyIsAskedAgain() {
+        place.create("runs/a", "one".getBytes(UTF_8));
+        server.failures.add("503 SlowDown");
+        assertThat(place.read("runs/a")).asString(UTF_8).isEqualTo("one");
+    }
+
+    @Test
+    void serversWithoutConditionalWritesKeepWhatIsThere() {
+        assertThat(place.create("runs/a", "one".getBytes(UTF_8))).isTrue();
+        assertThat(place.create("runs/a", "two".getBytes(UTF_8))).isFalse();
+        assertThat(new S3Place(server.bucket(), ATTEMPTS).create("runs/a", "two".getBytes(UTF_8)))
+                .isFalse();
+        assertThat(place.read("runs/a")).asString(UTF_8).isEqualTo("one");
+    }
+
+    @Test
+    void extraSlashesInAPrefixAreIgnored() {
+        try (S3Place west = new S3Place(server.bucket().withPrefix("/clusters//west"))) {
+            west.create("keys/1", new byte[1]);
+            assertThat(west.list("keys/")).extracting(Place.Stored::name).containsExactly("keys/1");
+        }
+        assertThat(place.list("")).extracting(Place.Stored::name).containsExactly("clusters/west/keys/1");
+    }
+
+    @Test
+    void aRepositoryThatExistsUnderALeadingSlashStaysThere() {
+        server.files.create("/west/keys/1", new byte[1]);
+        try (S3Place west = new S3Place(server.bucket().withPrefix("/west"))) {
+            assertThat(west.read("keys/1")).hasSize(1);
+            west.create("runs/a", new byte[1]);
+        }
+        assertThat(place.list("")).extracting(Place.Stored::name).containsExactly("/west/keys/1", "/west/runs/a");
+    }
+
+    @Test
+    void aServerThatIsGoneIsUnavailable() {
+        server.close();
+        assertThatThrownBy(() -> place.list("runs/"))
+                .isInstanceOfSatisfying(
+                        RepositoryException.class, e -> assertThat(e.reason()).isEqualTo(Reason.Unavailable))
+                .hasMessageContaining("check the endpoint");
+    }
+}

@@ -1,0 +1,75 @@
+package io.davit.repository.blobstore;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+
+/** A real S3 server on this machine, Versity's, if it is there: {@code go install github.com/versity/versitygw/cmd/versitygw@latest}. */
+public final class S3Gateway implements AutoCloseable {
+
+    private final Process server;
+    private final S3Bucket bucket;
+
+    private S3Gateway(Process server, S3Bucket bucket) {
+        this.server = server;
+        this.bucket = bucket;
+    }
+
+    /** @param directory for everything that it keeps */
+    public static S3Gateway start(Path directory) throws IOException, InterruptedException {
+        int port;
+        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            port = free.getLocalPort();
+        }
+        Files.createDirectories(directory.resolve("buckets/backups"));
+        ProcessBuilder command = new ProcessBuilder(
+                "versitygw",
+                "--port",
+                "127.0.0.1:" + port,
+                "--quiet",
+                "posix",
+                "--sidecar",
+                Files.createDirectories(directory.resolve("facts")).toString(),
+                directory.resolve("buckets").toString());
+        command.environment().put("ROOT_ACCESS_KEY", "test");
+        command.environment().put("ROOT_SECRET_KEY", "test-secret");
+        Path log = directory.resolve("log");
+        Process server =
+                command.redirectErrorStream(true).redirectOutput(log.toFile()).start();
+        S3Gateway gateway = new S3Gateway(
+                server,
+                S3Bucket.named("backups")
+                        .withEndpoint(URI.create("http://127.0.0.1:" + port))
+                        .withCredentials("test", "test-secret"));
+        gateway.await(port, log);
+        return gateway;
+    }
+
+    private void await(int port, Path log) throws IOException, InterruptedException {
+        for (int tries = 0; tries < 300 && server.isAlive(); tries++) {
+            try {
+                new Socket(InetAddress.getLoopbackAddress(), port).close();
+                return;
+            } catch (IOException notYet) {
+                Thread.sleep(50);
+            }
+        }
+        close();
+        throw new IOException("versitygw did not start: " + Files.readString(log));
+    }
+
+    public S3Bucket bucket() {
+        return bucket;
+    }
+
+    @Override
+    public void close() throws InterruptedException {
+        server.destroy();
+        server.waitFor(10, TimeUnit.SECONDS);
+    }
+}

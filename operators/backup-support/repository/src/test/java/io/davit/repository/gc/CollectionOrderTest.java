@@ -1,0 +1,187 @@
+package io.davit.repository.gc;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.davit.model.json.Json;
+import io.davit.repository.Repository;
+import io.davit.repository.blobstore.MemoryPlace;
+import io.davit.repository.blobstore.Place;
+import io.davit.repository.blobstore.Place.Stored;
+import io.davit.repository.blobstore.StepwisePlace;
+import io.davit.repository.crypto.Documents;
+import io.davit.repository.crypto.Key;
+import io.davit.repository.crypto.KeyFiles;
+import io.davit.repository.crypto.Secrets;
+import io.davit.repository.error.RepositoryException;
+import io.davit.repository.error.RepositoryException.Reason;
+import io.davit.repository.pack.PackId;
+import io.davit.repository.run.Catalog;
+import io.davit.repository.run.Run;
+import io.davit.repository.run.RunId;
+import io.davit.repository.run.RunReader;
+import io.davit.repository.run.RunWriter;
+import io.davit.repository.run.Slot;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Writers, collections and deletions in many orders, request by request, some of them killed, frozen or with a wrong clock. */
+@Tag("e2e")
+class CollectionOrderTest {
+
+    private static final int ORDERS = Integer.getInteger("davit.repository.orders", 75);
+    private static final Key KEY = Key.of(Key.random());
+    private static final Instant START = Instant.parse("2026-12-21T01:00:00Z");
+
+    private final MemoryPlace memory = new MemoryPlace();
+    private final Set<RunId> complete = ConcurrentHashMap.newKeySet();
+    private final Set<RunId> deleted = ConcurrentHashMap.newKeySet();
+    private volatile Instant now = START;
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3, 4})
+    void completeRunsKeepTheirContentAndGarbageGoes(int group) {
+        for (int order = 0; order < ORDERS; order++) {
+            long seed = group * 1_000_000L + order;
+            try {
+                play(new Random(seed));
+            } catch (AssertionError | RuntimeException e) {
+                throw new AssertionError("in the order " + seed + ": " + e.getMessage(), e);
+            }
+        }
+    }
+
+    private void play(Random random) {
+        memory.files.clear();
+        complete.clear();
+        deleted.clear();
+        now = START;
+        write(memory, Duration.ZERO, 0, random);
+        List<StepwisePlace> processes = new ArrayList<>();
+        int writers = random.nextInt(1, 4);
+        for (int i = 1; i <= writers; i++) {
+            int number = i;
+            Duration wrong = wrongClock(random);
+            Random own = new Random(random.nextLong());
+            processes.add(new StepwisePlace(memory, place -> {
+                write(place, wrong, number, own);
+                write(place, wrong, number + 10, own);
+            }));
+        }
+        for (int i = 0; i < 2; i++) {
+            Duration wrong = wrongClock(random);
+            processes.add(new StepwisePlace(memory, place -> {
+                for (int times = 0; times < 4; times++) {
+                    open(place, wrong).collectGarbage();
+                }
+            }));
+        }
+        Random own = new Random(random.nextLong());
+        processes.add(new StepwisePlace(memory, place -> delete(place, own)));
+        run(processes, random);
+        assertThatNothingIsLost();
+        assertThatGarbageGoes();
+    }
+
+    /** Some processes get many turns in a row, others one by one, with days between them. */
+    private void run(List<StepwisePlace> processes, Random random) {
+        List<StepwisePlace> alive = new ArrayList<>(processes);
+        Map<StepwisePlace, Integer> speeds = new HashMap<>();
+        processes.forEach(each -> speeds.put(each, random.nextBoolean() ? 2 : 50));
+        while (!alive.isEmpty()) {
+            StepwisePlace next = alive.get(random.nextInt(alive.size()));
+            if (random.nextInt(150) == 0) {
+                next.kill();
+            }
+            if (random.nextInt(12) == 0) {
+                now = now.plus(Duration.ofHours(random.nextInt(40)));
+            }
+            for (int turns = random.nextInt(1, speeds.getOrDefault(next, 2)); turns > 0 && !next.isOver(); turns--) {
+                next.step();
+            }
+            alive.removeIf(StepwisePlace::isOver);
+        }
+    }
+
+    private Repository open(Place place, Duration wrong) {
+        return Repository.open(place, KEY, () -> now.plus(wrong));
+    }
+
+    private static Duration wrongClock(Random random) {
+        return random.nextInt(3) == 0 ? Duration.ofHours(random.nextInt(-100, 100)) : Duration.ZERO;
+    }
+
+    /** Two of the contents are those of other runs. */
+    private void write(Place place, Duration wrong, int number, Random random) {
+        RunId id = new RunId("shop/nightly", Integer.toString(number % 10));
+        try (RunWriter writer = open(place, wrong).begin(id)) {
+            writer.add("a", ("content " + random.nextInt(3)).getBytes(UTF_8));
+            for (int times = random.nextInt(8); times > 0; times--) {
+                place.list("takes its time/");
+                writer.add("b", ("content " + random.nextInt(3)).getBytes(UTF_8));
+            }
+            writer.add("c", ("content of " + number).getBytes(UTF_8));
+            writer.commit(Json.object());
+            complete.add(id);
+        } catch (RepositoryException e) {
+            assertThat(e.reason()).isIn(Reason.Exists, Reason.Abandoned);
+        }
+    }
+
+    private void delete(Place place, Random random) {
+        Repository repository = open(place, Duration.ZERO);
+        for (int times = 0; times < 3; times++) {
+            List<Run> runs = repository.runs();
+            if (!runs.isEmpty()) {
+                RunId id = runs.get(random.nextInt(runs.size())).id();
+                deleted.add(id);
+                repository.delete(id);
+            }
+        }
+    }
+
+    private void assertThatNothingIsLost() {
+        Repository repository = open(memory, Duration.ZERO);
+        assertThat(repository.problems()).isEmpty();
+        Set<RunId> found = new HashSet<>();
+        for (Run run : repository.runs()) {
+            assertThat(found.add(run.id())).as("%s is there once", run.id()).isTrue();
+            try (RunReader reader = repository.read(run.id())) {
+                assertThat(reader.entries().map(reader::read)).hasSizeBetween(2, 3);
+            }
+        }
+        complete.stream()
+                .filter(id -> !deleted.contains(id))
+                .forEach(id -> assertThat(found).contains(id));
+    }
+
+    /** Two days after the last writer ended, another two for clocks that were wrong, and one for writers that are given up. */
+    private void assertThatGarbageGoes() {
+        now = now.plus(Duration.ofHours(100));
+        Repository repository = open(memory, Duration.ZERO);
+        for (int days = 0; days < 5; days++) {
+            repository.collectGarbage();
+            now = now.plus(Duration.ofDays(1));
+        }
+        assertThatNothingIsLost();
+        Set<String> needed = new HashSet<>();
+        Documents documents = new Documents(memory, new Secrets(new KeyFiles(memory).open(KEY)));
+        Catalog catalog = new Catalog(memory, documents);
+        catalog.slots("")
+                .forEach(slot -> catalog.manifest(slot).packs().keySet().forEach(pack -> needed.add(pack.file())));
+        assertThat(memory.list(PackId.FOLDER)).extracting(Stored::name).containsExactlyInAnyOrderElementsOf(needed);
+        assertThat(memory.list(Slot.MARKS)).isEmpty();
+        assertThat(memory.list(Condemned.FOLDER)).isEmpty();
+    }
+}

@@ -1,0 +1,100 @@
+package io.davit.app.audit;
+
+import io.davit.app.cli.KubeconfigOption;
+import io.davit.app.cli.Logging;
+import io.davit.app.cli.Problem;
+import io.davit.app.client.Api;
+import io.davit.app.policy.PolicyCommand;
+import java.io.PrintWriter;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** {@code davit audit}: the production checklist, against any cluster. */
+@Command(
+        name = "audit",
+        description = "Checks a cluster against the production checklist and the version skew policy; it only reads."
+                + " The exit code is 1 when there are findings, and 2 when the audit fails or is incomplete.",
+        footer = {"", "For example: davit audit --kubeconfig ~/.kube/config --skip logs -o sarif"},
+        mixinStandardHelpOptions = true,
+        exitCodeOnExecutionException = ExitCode.USAGE)
+public final class AuditCommand implements Callable<Integer> {
+
+    private static final int SHOWN = 5;
+
+    @Mixin
+    private KubeconfigOption kubeconfig = new KubeconfigOption();
+
+    @Option(
+            names = {"-o", "--output"},
+            paramLabel = "FORMAT",
+            description = "text, json or sarif (default: text).")
+    private Output output = Output.TEXT;
+
+    @Option(
+            names = "--skip",
+            paramLabel = "POINT",
+            split = ",",
+            description = "Points to leave out, by the names in the report.")
+    private Set<String> skipped = new HashSet<>();
+
+    @Option(
+            names = "--exclude-namespaces",
+            paramLabel = "NAME",
+            split = ",",
+            description =
+                    "Namespaces whose applications are not judged, beside kube-system, kube-public and kube-node-lease.")
+    private Set<String> excluded = new HashSet<>();
+
+    @Option(
+            names = "--all",
+            description = "Shows all findings in the text report (default: " + SHOWN + " for each point).")
+    private boolean all;
+
+    @Spec
+    private CommandSpec spec;
+
+    enum Output {
+        TEXT,
+        JSON,
+        SARIF
+    }
+
+    @Override
+    public Integer call() {
+        Logging.verbosity(0);
+        for (String point : skipped) {
+            if (!ProductionAudit.points().contains(point)) {
+                throw new ParameterException(
+                        spec.commandLine(),
+                        "--skip: there is no point \"" + point + "\"; there are "
+                                + String.join(", ", ProductionAudit.points()));
+            }
+        }
+        ProductionAudit audit;
+        try (Api api = new Api(kubeconfig.access())) {
+            audit = ProductionAudit.of(api, skipped, excluded, Instant.now());
+        }
+        PrintWriter out = spec.commandLine().getOut();
+        out.print(
+                switch (output) {
+                    case TEXT -> PolicyCommand.printable(audit.lines(all ? Integer.MAX_VALUE : SHOWN));
+                    case JSON -> audit.json().toPrettyString() + "\n";
+                    case SARIF -> audit.sarif().toPrettyString() + "\n";
+                });
+        out.flush();
+        if (!audit.isComplete()) {
+            throw new Problem(
+                    "the audit is incomplete: points marked as unknown need resources that could not be listed");
+        }
+        return audit.hasFindings() ? ExitCode.SOFTWARE : ExitCode.OK;
+    }
+}

@@ -1,0 +1,162 @@
+package io.davit.app.audit;
+
+import io.davit.model.selector.LabelSelector;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/** The points about getting lost data back. Davit's and Velero's schedules count, unless they are suspended. */
+final class Backups {
+
+    private static final String SOURCES = "kubectl explain backups.davit.io.spec.sources";
+
+    static final List<Point> POINTS = List.of(
+            new Point("etcd-backup", "etcd is backed up regularly", Backups::etcd),
+            new Point("data-backup", "Application data is backed up", Backups::data),
+            new Point("restore-tested", "A restore has been tested", Backups::restores),
+            Point.question(
+                    "recovery-plan",
+                    "A written recovery plan",
+                    "Is it written down, outside the cluster, who restores what and where the keys are?",
+                    "davit backup list"),
+            new Point("state-export", "The state of the cluster is exported", Backups::state));
+
+    private Backups() {}
+
+    private static Outcome etcd(Cluster cluster) {
+        Optional<Item> schedule = scheduled(cluster, Resource.ETCD_SCHEDULES)
+                .findFirst()
+                .or(() -> scheduled(cluster, Resource.CRON_JOBS)
+                        .filter(Backups::savesEtcd)
+                        .findFirst());
+        if (schedule.isPresent()) {
+            return new Outcome.Passed("found " + schedule.get().title());
+        }
+        return cluster.serves(Resource.ETCD_SCHEDULES)
+                        || !ControlPlane.pods(cluster, "etcd").isEmpty()
+                ? Outcome.failed(
+                        "no EtcdSnapshotSchedule or CronJob takes snapshots of etcd",
+                        "kubectl explain etcdsnapshotschedules.spec")
+                : new Outcome.Question(
+                        "etcd runs outside the cluster. Does its owner take snapshots on a schedule?",
+                        "etcdctl snapshot save FILE");
+    }
+
+    private static boolean savesEtcd(Item cronJob) {
+        String pod = cronJob.at("/spec/jobTemplate/spec/template/spec").toString();
+        return pod.contains("etcdctl") && pod.contains("snapshot") && pod.contains("save");
+    }
+
+    private static Outcome data(Cluster cluster) {
+        return Outcome.of(
+                Workload.replicated(cluster)
+                        .filter(each ->
+                                !each.item().at("/spec/volumeClaimTemplates").isEmpty())
+                        .filter(each -> !hasDataBackup(cluster, each))
+                        .map(each -> each.item()
+                                .finding("no scheduled backup copies its volumes or dumps its data", SOURCES)),
+                "no StatefulSet with volumes lacks a scheduled backup");
+    }
+
+    private static boolean hasDataBackup(Cluster cluster, Workload set) {
+        String namespace = set.item().namespace();
+        Map<String, String> labels = Item.strings(set.template().at("/metadata/labels"));
+        Predicate<JsonNode> claimed = volume -> set.item()
+                .each("/spec/volumeClaimTemplates")
+                .anyMatch(claim -> volume.path("claimName")
+                        .asString("")
+                        .startsWith(claim.at("/metadata/name").asString("") + "-"
+                                + set.item().name() + "-"));
+        return sources(cluster, "command", namespace)
+                        .anyMatch(command -> !command.has("podSelector")
+                                || LabelSelector.of(command.path("podSelector")).matches(labels))
+                || sources(cluster, "volume", namespace).anyMatch(claimed)
+                || veleroCopiesVolumes(cluster, namespace);
+    }
+
+    static Outcome volumes(Cluster cluster) {
+        return Outcome.of(
+                cluster.judged(Resource.CLAIMS)
+                        .filter(claim -> !veleroCopiesVolumes(cluster, claim.namespace()))
+                        .filter(claim -> sources(cluster, "volume", claim.namespace())
+                                .noneMatch(volume ->
+                                        volume.path("claimName").asString("").equals(claim.name())))
+                        .map(claim -> claim.finding("no scheduled backup copies it", SOURCES + ".volume")),
+                "no claim lacks a scheduled backup");
+    }
+
+    private static Outcome restores(Cluster cluster) {
+        Optional<Item> proof = Stream.of(
+                        cluster.all(Resource.RESTORES)
+                                .filter(restore -> !restore.at("/spec/dryRun").asBoolean(false)
+                                        && restore.condition("Ready", "True").isPresent()),
+                        cluster.all(Resource.VELERO_RESTORES)
+                                .filter(restore -> restore.text("/status/phase").equals("Completed")))
+                .flatMap(Function.identity())
+                .findFirst();
+        return Outcome.of(
+                Stream.of(Resource.BACKUPS, Resource.ETCD_SCHEDULES)
+                        .flatMap(resource -> scheduled(cluster, resource))
+                        .filter(each -> each.text("/status/lastVerifiedTime").isEmpty())
+                        .map(each -> each.finding(
+                                "none of its copies has been verified",
+                                each.resource() == Resource.BACKUPS
+                                        ? "davit backup now " + each.name() + each.namespaceFlag()
+                                        : each.kubectl("describe"))),
+                proof.<Outcome>map(restore -> new Outcome.Passed(restore.title() + " succeeded"))
+                        .orElse(new Outcome.Question(
+                                "No object shows a restore. When did somebody last restore a backup and use the result?",
+                                "davit backup restore NAME --map NAMESPACE=TRIAL_NAMESPACE")));
+    }
+
+    private static Outcome state(Cluster cluster) {
+        return scheduled(cluster, Resource.BACKUPS)
+                .filter(backup -> backup.each("/spec/sources")
+                        .anyMatch(source -> source.path("cluster").asBoolean(false)))
+                .findFirst()
+                .or(() -> scheduled(cluster, Resource.VELERO_SCHEDULES)
+                        .filter(each -> includes(each, "*"))
+                        .findFirst())
+                .<Outcome>map(found -> new Outcome.Passed("found " + found.title()))
+                .orElseGet(() -> AddOn.GITOPS.or(
+                        cluster,
+                        Outcome.failed(
+                                "no scheduled backup has all objects of the cluster, and no GitOps controller runs",
+                                SOURCES + ".cluster")));
+    }
+
+    private static Stream<Item> scheduled(Cluster cluster, Resource resource) {
+        return cluster.all(resource)
+                .filter(each -> !each.text("/spec/schedule").isEmpty())
+                .filter(each -> !each.at("/spec/suspend").asBoolean(false)
+                        && !each.at("/spec/paused").asBoolean(false));
+    }
+
+    /** The sources of one type in scheduled Backups that concern a namespace. */
+    private static Stream<JsonNode> sources(Cluster cluster, String type, String namespace) {
+        return scheduled(cluster, Resource.BACKUPS)
+                .flatMap(backup -> backup.each("/spec/sources")
+                        .filter(source -> source.has(type))
+                        .map(source -> source.path(type))
+                        .filter(source -> source.path("namespace")
+                                .asString(backup.namespace())
+                                .equals(namespace)));
+    }
+
+    private static boolean veleroCopiesVolumes(Cluster cluster, String namespace) {
+        return scheduled(cluster, Resource.VELERO_SCHEDULES)
+                .filter(each -> each.at("/spec/template/snapshotVolumes").asBoolean(true)
+                        || each.at("/spec/template/defaultVolumesToFsBackup").asBoolean(false))
+                .anyMatch(each -> includes(each, namespace));
+    }
+
+    private static boolean includes(Item schedule, String namespace) {
+        JsonNode included = schedule.at("/spec/template/includedNamespaces");
+        return (included.isEmpty() || Item.has(included, "*", namespace))
+                && !Item.has(schedule.at("/spec/template/excludedNamespaces"), namespace);
+    }
+}

@@ -1,0 +1,138 @@
+package io.davit.app.audit;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/** The points about sharing processors and memory. */
+final class Capacity {
+
+    static final List<Point> POINTS = List.of(
+            new Point("requests-and-limits", "Requests and limits on every container", Capacity::requestsAndLimits),
+            new Point("quotas", "Quotas per namespace", Capacity::quotas),
+            new Point("horizontal-autoscaling", "Horizontal autoscaling", Capacity::autoscalers),
+            new Point("priorities", "Priorities and preemption", Capacity::priorities),
+            new Point(
+                    "cluster-autoscaling",
+                    "Cluster autoscaling",
+                    cluster -> AddOn.NODE_AUTOSCALER.or(
+                            cluster,
+                            new Outcome.Question(
+                                    "No node autoscaler runs in the cluster. Who adds nodes when pods no longer fit?",
+                                    "kubectl get pods -A --field-selector=status.phase=Pending"))));
+
+    private Capacity() {}
+
+    private static Outcome requestsAndLimits(Cluster cluster) {
+        Map<String, List<Item>> ranges =
+                cluster.all(Resource.LIMIT_RANGES).collect(Collectors.groupingBy(Item::namespace));
+        return Outcome.of(
+                Workload.judged(cluster)
+                        .flatMap(each -> each.ofContainers(
+                                container -> missing(
+                                        each,
+                                        container,
+                                        ranges.getOrDefault(each.item().namespace(), List.of())),
+                                name -> each.item().kubectl("set resources") + " -c " + name
+                                        + " --requests=cpu=CPU,memory=MEMORY --limits=memory=MEMORY")),
+                "no container lacks requests for CPU and memory, or a memory limit");
+    }
+
+    /** A CPU limit is not asked for: it throttles a container while the node is idle. A limit is also the default request. */
+    private static List<String> missing(Workload workload, JsonNode container, List<Item> ranges) {
+        List<JsonNode> defaults = ranges.stream()
+                .flatMap(range -> range.each("/spec/limits"))
+                .filter(limit -> limit.path("type").asString("").equals("Container"))
+                .toList();
+        Predicate<String> set = field -> !container.at("/resources/" + field).isMissingNode()
+                || !workload.pod().at("/resources/" + field).isMissingNode();
+        List<String> missing = new ArrayList<>();
+        for (String resource : List.of("cpu", "memory")) {
+            if (!set.test("requests/" + resource)
+                    && !set.test("limits/" + resource)
+                    && defaults.stream()
+                            .noneMatch(limit -> limit.path("defaultRequest").has(resource))) {
+                missing.add("has no " + resource + " request");
+            }
+        }
+        if (!set.test("limits/memory")
+                && defaults.stream().noneMatch(limit -> limit.path("default").has("memory"))) {
+            missing.add("has no memory limit");
+        }
+        return missing;
+    }
+
+    private static Outcome quotas(Cluster cluster) {
+        Set<String> unlimited = Workload.judged(cluster)
+                .map(each -> each.item().namespace())
+                .collect(Collectors.toCollection(HashSet::new));
+        cluster.all(Resource.QUOTAS).forEach(quota -> unlimited.remove(quota.namespace()));
+        return Outcome.of(
+                cluster.all(Resource.NAMESPACES)
+                        .filter(namespace -> unlimited.contains(namespace.name()))
+                        .map(namespace -> namespace.finding(
+                                "has workloads and no ResourceQuota",
+                                "kubectl create quota default -n " + namespace.name()
+                                        + " --hard=requests.cpu=CPU,requests.memory=MEMORY")),
+                "no namespace with workloads lacks a ResourceQuota");
+    }
+
+    private static Outcome autoscalers(Cluster cluster) {
+        List<Item> autoscalers = cluster.judged(Resource.AUTOSCALERS).toList();
+        Optional<Workload> any = Workload.replicated(cluster).findFirst();
+        if (autoscalers.isEmpty()) {
+            return any.isEmpty()
+                    ? new Outcome.Passed("there is nothing to scale")
+                    : Outcome.failed(
+                            "no workload has a HorizontalPodAutoscaler",
+                            any.get().item().kubectl("autoscale") + " --min=2 --max=MAX");
+        }
+        return Outcome.of(
+                autoscalers.stream()
+                        .flatMap(each -> Stream.of("AbleToScale", "ScalingActive")
+                                .flatMap(type -> each.condition(type, "False").stream())
+                                .filter(condition ->
+                                        !condition.path("reason").asString("").equals("ScalingDisabled"))
+                                .limit(1)
+                                .map(condition -> each.finding(
+                                        "cannot scale: "
+                                                + condition.path("message").asString(""),
+                                        each.kubectl("describe")))),
+                "found " + autoscalers.getFirst().title());
+    }
+
+    private static Outcome priorities(Cluster cluster) {
+        List<Workload> workloads = Workload.judged(cluster).toList();
+        if (workloads.isEmpty()) {
+            return new Outcome.Passed("there are no workloads to rank");
+        }
+        Set<String> classes =
+                cluster.all(Resource.PRIORITY_CLASSES).map(Item::name).collect(Collectors.toSet());
+        List<Workload> ranked =
+                workloads.stream().filter(each -> !priority(each).isEmpty()).toList();
+        if (ranked.isEmpty()) {
+            return Outcome.failed(
+                    "no workload names a PriorityClass, so none comes first when nodes are full",
+                    "kubectl create priorityclass important --value=1000");
+        }
+        return Outcome.of(
+                ranked.stream()
+                        .filter(each -> !classes.contains(priority(each)))
+                        .map(each -> each.item()
+                                .finding(
+                                        "names the PriorityClass " + priority(each) + ", which does not exist",
+                                        "kubectl create priorityclass " + priority(each) + " --value=1000")),
+                ranked.size() + " of " + workloads.size() + " workloads name a PriorityClass");
+    }
+
+    private static String priority(Workload workload) {
+        return workload.pod().path("priorityClassName").asString("");
+    }
+}

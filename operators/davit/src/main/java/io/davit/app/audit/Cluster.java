@@ -1,0 +1,176 @@
+package io.davit.app.audit;
+
+import io.davit.app.client.Api;
+import io.davit.app.client.ClientException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The objects of a cluster. Each resource is listed once, in pages, when a check first asks for it. */
+final class Cluster {
+
+    private static final int PAGE = 500;
+    private static final int TRIES = 3;
+    private static final int UNAUTHORIZED = 401;
+    private static final int NOT_FOUND = 404;
+    private static final int EXPIRED = 410;
+    private static final Set<String> SYSTEM_NAMESPACES = Set.of("kube-system", "kube-public", "kube-node-lease");
+
+    /** A resource cannot be listed, so nothing may be concluded from its absence. */
+    static final class Unreadable extends RuntimeException {
+
+        private final Outcome.Unknown outcome;
+
+        Unreadable(String resource, String reason) {
+            super(reason, null, false, false);
+            this.outcome = new Outcome.Unknown(
+                    "cannot list " + resource + ": " + reason, "kubectl auth can-i list " + resource + " -A");
+        }
+
+        Outcome outcome() {
+            return outcome;
+        }
+    }
+
+    private final Function<String, Api.Answer> server;
+    private final Set<String> excluded;
+    private final Instant now;
+    private final Map<Resource, Optional<List<Item>>> listed = new EnumMap<>(Resource.class);
+    private final Map<Resource, Unreadable> refused = new EnumMap<>(Resource.class);
+    private final String version;
+    private final boolean davit;
+
+    /**
+     * @param server answers a GET of a path
+     * @param excluded namespaces whose applications are not judged, beside Kubernetes' own
+     * @throws ClientException when the server does not tell its version
+     */
+    Cluster(Function<String, Api.Answer> server, Set<String> excluded, Instant now) {
+        this.server = server;
+        this.excluded = Set.copyOf(excluded);
+        this.now = now;
+        Api.Answer answer = get("/version");
+        this.version = answer.body().path("gitVersion").asString("");
+        this.davit = answer.body().path("compiler").asString("").startsWith("java");
+        if (!answer.ok() || Release.of(version).isEmpty()) {
+            throw new ClientException("cannot read the cluster's version: " + answer.message());
+        }
+    }
+
+    /** The version of the API server that answered. */
+    Release version() {
+        return Release.of(version).orElseThrow();
+    }
+
+    String gitVersion() {
+        return version;
+    }
+
+    /** Whether Davit's commands manage it, and not kubeadm's. */
+    boolean isDavit() {
+        return davit;
+    }
+
+    Instant now() {
+        return now;
+    }
+
+    /** Whether applications in this namespace are judged. */
+    boolean judges(String namespace) {
+        return !SYSTEM_NAMESPACES.contains(namespace) && !excluded.contains(namespace);
+    }
+
+    /** @throws Unreadable when the server refuses or fails */
+    Stream<Item> all(Resource resource) {
+        return listing(resource).orElse(List.of()).stream();
+    }
+
+    /** The objects in the namespaces that are judged. */
+    Stream<Item> judged(Resource resource) {
+        return all(resource).filter(each -> judges(each.namespace()));
+    }
+
+    boolean serves(Resource resource) {
+        return listing(resource).isPresent();
+    }
+
+    private Optional<List<Item>> listing(Resource resource) {
+        Unreadable earlier = refused.get(resource);
+        if (earlier != null) {
+            throw earlier;
+        }
+        try {
+            return listed.computeIfAbsent(resource, this::list);
+        } catch (Unreadable e) {
+            refused.put(resource, e);
+            throw e;
+        }
+    }
+
+    private Optional<List<Item>> list(Resource resource) {
+        List<Item> items = new ArrayList<>();
+        String next = "";
+        for (int tries = 1; ; ) {
+            Api.Answer page = get(resource.path() + "?limit=" + PAGE
+                    + (next.isEmpty() ? "" : "&continue=" + URLEncoder.encode(next, StandardCharsets.UTF_8)));
+            if (page.code() == EXPIRED && tries++ < TRIES) {
+                items.clear();
+                next = "";
+                continue;
+            }
+            if (page.code() == NOT_FOUND && resource.optional()) {
+                return Optional.empty();
+            }
+            if (!page.ok()) {
+                throw new Unreadable(resource.qualified(), page.message());
+            }
+            page.body()
+                    .path("items")
+                    .valueStream()
+                    .map(each -> new Item(resource, each))
+                    .filter(Cluster::matters)
+                    .forEach(each -> items.add(slim(each)));
+            next = page.body().at("/metadata/continue").asString("");
+            if (next.isEmpty()) {
+                return Optional.of(items);
+            }
+        }
+    }
+
+    private Api.Answer get(String path) {
+        Api.Answer answer = server.apply(path);
+        if (answer.code() == UNAUTHORIZED) {
+            throw new ClientException("the server does not accept the kubeconfig's credentials: " + answer.message());
+        }
+        return answer;
+    }
+
+    /** Most objects of a large cluster are copies of a template, which is judged in their place. */
+    private static boolean matters(Item item) {
+        return switch (item.resource()) {
+            case PODS -> item.namespace().equals("kube-system") || !Workload.isCopy(item);
+            case REPLICA_SETS, JOBS -> !Workload.isCopy(item);
+            case LEASES -> item.namespace().equals("kube-system");
+            default -> true;
+        };
+    }
+
+    private static Item slim(Item item) {
+        if (item.at("/metadata") instanceof ObjectNode metadata) {
+            metadata.remove("managedFields");
+        }
+        if (item.at("/metadata/annotations") instanceof ObjectNode annotations) {
+            annotations.remove("kubectl.kubernetes.io/last-applied-configuration");
+        }
+        return item;
+    }
+}

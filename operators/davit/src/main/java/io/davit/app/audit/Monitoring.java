@@ -1,0 +1,68 @@
+package io.davit.app.audit;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+/** The points about noticing trouble. */
+final class Monitoring {
+
+    private static final String RULES = "kubectl get prometheusrules -A";
+
+    static final List<Point> POINTS = List.of(
+            new Point(
+                    "monitoring",
+                    "Cluster monitoring",
+                    cluster -> AddOn.MONITORING.or(
+                            cluster,
+                            Outcome.failed(
+                                    "no Prometheus or other known metrics agent runs in the cluster",
+                                    "helm install monitoring prometheus-community/kube-prometheus-stack -n monitoring --create-namespace"))),
+            new Point(
+                    "alerts",
+                    "Alerts on key figures",
+                    cluster -> alerts(cluster, "key figures such as errors and latency", "")),
+            new Point(
+                    "logs",
+                    "Collected logs",
+                    cluster -> AddOn.LOG_COLLECTOR.or(
+                            cluster,
+                            Outcome.failed(
+                                    "no known log collector runs in the cluster, so logs are lost with their pods",
+                                    "helm install fluent-bit fluent/fluent-bit -n logging --create-namespace"))),
+            new Point(
+                    "control-plane-health",
+                    "The health of the control plane is watched",
+                    cluster -> alerts(cluster, "the API server or etcd", "apiserver", "etcd")),
+            new Point(
+                    "resource-alerts",
+                    "Alerts on resource use",
+                    cluster -> alerts(cluster, "the use of CPU or memory", "cpu", "memory")),
+            new Point(
+                    "tracing",
+                    "Distributed tracing",
+                    cluster -> AddOn.TRACING.or(
+                            cluster,
+                            new Outcome.Question(
+                                    "No tracing backend runs in the cluster. Do applications send traces to one outside?",
+                                    "kubectl get pods -A -o yaml | grep OTEL_EXPORTER"))));
+
+    private Monitoring() {}
+
+    /** Whether an alert's expression has one of the words. Objects show that only where the Prometheus operator keeps the rules. */
+    static Outcome alerts(Cluster cluster, String subject, String... words) {
+        if (!cluster.serves(Resource.PROMETHEUS_RULES)) {
+            return new Outcome.Question(
+                    "Is somebody alerted about " + subject + "?", "promtool check rules RULES_FILE");
+        }
+        return cluster.all(Resource.PROMETHEUS_RULES)
+                .filter(each -> each.each("/spec/groups")
+                        .flatMap(group -> group.path("rules").valueStream())
+                        .filter(rule -> rule.has("alert"))
+                        .map(rule -> rule.path("expr").asString("").toLowerCase(Locale.ROOT))
+                        .anyMatch(expression -> Stream.of(words).anyMatch(expression::contains)))
+                .findFirst()
+                .<Outcome>map(found -> new Outcome.Passed("found " + found.title()))
+                .orElseGet(() -> Outcome.failed("no PrometheusRule has an alert about " + subject, RULES));
+    }
+}

@@ -1,0 +1,87 @@
+package io.davit.app.audit;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/** Finds bindings that grant too much. Named users and groups may be administrators; service accounts and groups such as {@code system:authenticated} may not. */
+final class Privileges {
+
+    private static final Set<String> EVERYBODY =
+            Set.of("system:anonymous", "system:unauthenticated", "system:authenticated", "system:serviceaccounts");
+
+    private Privileges() {}
+
+    static Outcome check(Cluster cluster) {
+        Map<String, Item> roles = new HashMap<>();
+        Stream.of(Resource.CLUSTER_ROLES, Resource.ROLES)
+                .flatMap(cluster::all)
+                .forEach(role -> roles.put(role.title(), role));
+        Stream<Finding> bindings = Stream.of(Resource.CLUSTER_ROLE_BINDINGS, Resource.ROLE_BINDINGS)
+                .flatMap(cluster::all)
+                .filter(binding -> !binding.labels().containsKey("kubernetes.io/bootstrapping"))
+                .flatMap(binding ->
+                        Stream.ofNullable(roles.get(roleOf(binding))).flatMap(role -> excess(cluster, binding, role)));
+        Stream<Finding> servers = ControlPlane.pods(cluster, "kube-apiserver").stream()
+                .filter(pod -> ControlPlane.flag(pod, "--authorization-mode")
+                        .orElse("")
+                        .contains("AlwaysAllow"))
+                .map(pod -> pod.finding(
+                        "allows every request; set --authorization-mode=Node,RBAC", pod.kubectl("describe")));
+        return Outcome.of(
+                Stream.concat(servers, bindings),
+                "no service account has all rights, and no built-in group of all users may write or read Secrets");
+    }
+
+    private static String roleOf(Item binding) {
+        String kind = binding.text("/roleRef/kind");
+        return kind + " " + (kind.equals("Role") ? binding.namespace() + "/" : "") + binding.text("/roleRef/name");
+    }
+
+    private static Stream<Finding> excess(Cluster cluster, Item binding, Item role) {
+        boolean everything = role.each("/rules")
+                .anyMatch(rule -> Item.has(rule.path("verbs"), "*")
+                        && Item.has(rule.path("resources"), "*")
+                        && Item.has(rule.path("apiGroups"), "*", ""));
+        boolean sensitive = role.each("/rules").anyMatch(Privileges::isSensitive);
+        return binding.each("/subjects").flatMap(subject -> {
+            String name = subject.path("name").asString("");
+            String account = account(subject, binding);
+            if (account.isEmpty() && EVERYBODY.contains(name) && sensitive) {
+                return Stream.of(binding.finding(
+                        "lets " + name + " write or read Secrets, by " + role.title(), binding.kubectl("edit")));
+            }
+            if (!account.isEmpty() && everything && cluster.judges(account.substring(0, account.indexOf('/')))) {
+                return Stream.of(binding.finding(
+                        "gives the service account " + account + " all rights, by " + role.title(),
+                        "davit rights compare " + Item.quoted(account) + " AUDIT_LOG"));
+            }
+            return Stream.empty();
+        });
+    }
+
+    /** {@code namespace/name} of the service accounts that a subject means; empty for other subjects. */
+    private static String account(JsonNode subject, Item binding) {
+        String name = subject.path("name").asString("");
+        if (subject.path("kind").asString("").equals("ServiceAccount")) {
+            return subject.path("namespace").asString(binding.namespace()) + "/" + name;
+        }
+        String[] parts = name.split(":");
+        if (name.startsWith("system:serviceaccount:") && parts.length == 4) {
+            return parts[2] + "/" + parts[3];
+        }
+        return name.startsWith("system:serviceaccounts:") && parts.length == 3 ? parts[2] + "/*" : "";
+    }
+
+    private static boolean isSensitive(JsonNode rule) {
+        boolean writes = Item.has(
+                rule.path("verbs"), "*", "create", "update", "patch", "delete", "deletecollection", "impersonate");
+        boolean stored = rule.path("resources")
+                .valueStream()
+                .anyMatch(each -> !each.asString("").endsWith("reviews"));
+        boolean secrets = Item.has(rule.path("resources"), "*", "secrets") && Item.has(rule.path("apiGroups"), "*", "");
+        return (writes && stored) || secrets;
+    }
+}

@@ -1,0 +1,94 @@
+package io.davit.app.audit;
+
+import java.util.Optional;
+
+/**
+ * Which versions work together. Each rule returns what is wrong, if anything.
+ *
+ * @see <a href="https://kubernetes.io/releases/version-skew-policy/">Version skew policy</a>
+ * @see <a href="https://github.com/containerd/containerd/blob/main/RELEASES.md#kubernetes-support">containerd's support of Kubernetes</a>
+ */
+final class SkewPolicy {
+
+    private SkewPolicy() {}
+
+    /** For kubelet and kube-proxy, against the oldest and the newest API server. */
+    static Optional<String> ofNodeAgent(Release agent, Release oldest, Release newest) {
+        int allowed = allowedSkew(agent);
+        if (agent.minor() > oldest.minor()) {
+            return Optional.of(agent + " is newer than the API server " + oldest);
+        }
+        return newest.minor() - agent.minor() > allowed
+                ? Optional.of(
+                        agent + " is more than " + allowed + " minor versions older than the API server " + newest)
+                : Optional.empty();
+    }
+
+    static Optional<String> ofProxyBeside(Release proxy, Release kubelet) {
+        return Math.abs(proxy.minor() - kubelet.minor()) > allowedSkew(proxy)
+                ? Optional.of(proxy + " is more than " + allowedSkew(proxy) + " minor versions from its node's kubelet "
+                        + kubelet)
+                : Optional.empty();
+    }
+
+    private static int allowedSkew(Release agent) {
+        return agent.minor() < 25 ? 2 : 3;
+    }
+
+    /** For API servers, controller managers and schedulers. */
+    static Optional<String> ofControlPlane(Release component, Release oldest, Release newest, boolean isApiServer) {
+        if (!isApiServer && component.minor() > oldest.minor()) {
+            return Optional.of(component + " is newer than the API server " + oldest);
+        }
+        return switch (newest.minor() - component.minor()) {
+            case 0 -> Optional.empty();
+            case 1 ->
+                Optional.of(component + " is a minor version older than the API server " + newest
+                        + ", which is meant only for the time of an upgrade");
+            default -> Optional.of(component + " is more than 1 minor version older than the API server " + newest);
+        };
+    }
+
+    /** kubeadm needs 3.5.11 since 1.31, for its health checks. */
+    static Optional<String> ofEtcd(Release etcd, Release kubernetes) {
+        Release least = kubernetes.minor() >= 31
+                ? new Release(3, 5, 11)
+                : kubernetes.minor() >= 22 ? new Release(3, 5, 0) : new Release(3, 4, 13);
+        return atLeast("etcd", etcd, least, kubernetes);
+    }
+
+    /** @param runtime as a node reports it: {@code containerd}, {@code cri-o} or {@code docker} */
+    static Optional<String> ofRuntime(String runtime, Release version, Release kubelet) {
+        return switch (runtime) {
+            case "containerd" -> atLeast(runtime, version, leastContainerd(kubelet.minor()), kubelet);
+            case "cri-o" -> atLeast(runtime, version, new Release(1, kubelet.minor(), 0), kubelet);
+            default ->
+                kubelet.minor() >= 24
+                        ? Optional.of("Kubernetes " + kubelet.line()
+                                + " has no support for Docker Engine; use containerd or CRI-O")
+                        : atLeast(runtime, version, new Release(20, 10, 0), kubelet);
+        };
+    }
+
+    private static Release leastContainerd(int minor) {
+        return switch (Math.clamp(minor, 21, 36)) {
+            case 21 -> new Release(1, 4, 0);
+            case 22, 23 -> new Release(1, 5, 0);
+            case 24, 25 -> new Release(1, 6, 0);
+            case 26, 27, 28, 29 -> new Release(1, 6, 15);
+            case 30 -> new Release(1, 6, 28);
+            case 31 -> new Release(1, 6, 34);
+            case 32, 33 -> new Release(1, 6, 36);
+            case 34 -> new Release(1, 6, 39);
+            case 35 -> new Release(1, 7, 28);
+            default -> new Release(2, 2, 0);
+        };
+    }
+
+    private static Optional<String> atLeast(String name, Release version, Release least, Release kubernetes) {
+        return version.isBefore(least)
+                ? Optional.of(name + " " + version + " is too old: Kubernetes " + kubernetes.line()
+                        + " is supported with " + least + " or later")
+                : Optional.empty();
+    }
+}

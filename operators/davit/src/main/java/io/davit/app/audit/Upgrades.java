@@ -1,0 +1,87 @@
+package io.davit.app.audit;
+
+import io.davit.model.selector.LabelSelector;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/** The points about changing a running cluster. */
+final class Upgrades {
+
+    static final List<Point> POINTS = List.of(
+            Point.question(
+                    "upgrade-plan",
+                    "An upgrade plan",
+                    "Is there a plan that goes one minor version at a time, control plane first?",
+                    "kubeadm upgrade plan"),
+            Point.question(
+                    "upgrade-trial",
+                    "Upgrades are tried in a test environment",
+                    "Is each upgrade tried on a copy first, and does anybody still use deprecated APIs?",
+                    "kubectl get --raw /metrics | grep apiserver_requested_deprecated_apis"),
+            new Point("node-maintenance", "A maintenance policy for nodes", Upgrades::maintenance),
+            new Point("rollback", "Rollback is written down", Upgrades::rollback),
+            new Point(
+                    "declarative-management",
+                    "Declarative management (Cluster API) was considered",
+                    cluster -> AddOn.CLUSTER_API.or(
+                            cluster,
+                            new Outcome.Question(
+                                    "Can the cluster be made again from a description, as by Cluster API?",
+                                    "clusterctl describe cluster NAME"))));
+
+    private Upgrades() {}
+
+    private static Outcome maintenance(Cluster cluster) {
+        List<Item> budgets = cluster.all(Resource.DISRUPTION_BUDGETS).toList();
+        List<Workload> workloads = Workload.replicated(cluster).toList();
+        Stream<Finding> unguarded = workloads.stream()
+                .filter(each -> each.replicas() > 1
+                        && budgets.stream().noneMatch(budget -> each.isSelectedBy(budget, "/spec/selector")))
+                .map(each -> each.item()
+                        .finding(
+                                "has no PodDisruptionBudget, so a drain may evict all replicas at once",
+                                "kubectl create poddisruptionbudget "
+                                        + each.item().name() + each.item().namespaceFlag()
+                                        + " --max-unavailable=1 --selector="
+                                        + Item.quoted(
+                                                LabelSelector.of(each.item().at("/spec/selector"))
+                                                        .toString())));
+        Stream<Finding> blocking = budgets.stream()
+                .filter(budget -> allowsNothing(
+                        budget,
+                        workloads.stream()
+                                .filter(each -> each.isSelectedBy(budget, "/spec/selector"))
+                                .mapToInt(Workload::replicas)
+                                .sum()))
+                .map(budget ->
+                        budget.finding("never allows an eviction, so a drain waits for ever", budget.kubectl("edit")));
+        return Outcome.of(
+                Stream.concat(unguarded, blocking),
+                "no replicated workload lacks a PodDisruptionBudget, and none blocks a drain");
+    }
+
+    private static boolean allowsNothing(Item budget, int replicas) {
+        JsonNode least = budget.at("/spec/minAvailable");
+        String text = least.asString("");
+        // A percentage is rounded up.
+        long needed = text.endsWith("%")
+                ? Math.ceilDiv(Long.parseLong(text.substring(0, text.length() - 1)) * replicas, 100)
+                : least.asLong(0);
+        return replicas > 0 && (needed >= replicas || Set.of("0", "0%").contains(budget.text("/spec/maxUnavailable")));
+    }
+
+    private static Outcome rollback(Cluster cluster) {
+        return Outcome.of(
+                Workload.replicated(cluster)
+                        .map(Workload::item)
+                        .filter(each -> each.at("/spec/revisionHistoryLimit").asInt(1) == 0)
+                        .map(each -> each.finding(
+                                "keeps no revisions, so kubectl rollout undo cannot work",
+                                each.kubectl("patch") + " -p '{\"spec\":{\"revisionHistoryLimit\":10}}'")),
+                new Outcome.Question(
+                        "Is it written down how an upgrade of the cluster, and of each application, is undone?",
+                        "helm history RELEASE"));
+    }
+}

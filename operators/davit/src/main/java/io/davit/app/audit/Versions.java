@@ -1,0 +1,151 @@
+package io.davit.app.audit;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Applies the {@link SkewPolicy} to each component. One whose version no object shows becomes a question. */
+final class Versions {
+
+    private static final String NODES = "kubectl get nodes -o wide";
+    private static final Set<String> RUNTIMES = Set.of("containerd", "cri-o", "docker");
+
+    static final List<Point> POINTS = List.of(
+            new Point("version-control-plane", "Control plane components have one version", Versions::controlPlane),
+            new Point("version-kubelet", "Kubelets suit the API server", Versions::kubelets),
+            new Point("version-kube-proxy", "kube-proxy suits the API server and the kubelets", Versions::proxies),
+            new Point("version-etcd", "etcd suits the release", Versions::etcd),
+            new Point("version-container-runtime", "Container runtimes suit their kubelets", Versions::runtimes),
+            new Point(
+                    "version-kubectl",
+                    "kubectl suits the API server",
+                    cluster -> new Outcome.Question(
+                            "Is every kubectl within one minor version of "
+                                    + cluster.version().line() + "?",
+                            "kubectl version")));
+
+    private Versions() {}
+
+    private static Outcome controlPlane(Cluster cluster) {
+        List<Item> servers = ControlPlane.pods(cluster, "kube-apiserver");
+        List<Item> pods = Stream.of("kube-apiserver", "kube-controller-manager", "kube-scheduler")
+                .flatMap(component -> ControlPlane.pods(cluster, component).stream())
+                .toList();
+        List<Release> versions = apiServers(cluster);
+        return judge(
+                pods,
+                Versions::ofImage,
+                (pod, version) -> SkewPolicy.ofControlPlane(
+                        version, versions.getFirst(), versions.getLast(), servers.contains(pod)),
+                "kubeadm upgrade node",
+                new Outcome.Question(
+                        "Do all API servers, controller managers and schedulers run "
+                                + cluster.version().line() + "?",
+                        "kubectl version"));
+    }
+
+    private static Outcome kubelets(Cluster cluster) {
+        List<Release> servers = apiServers(cluster);
+        return judge(
+                cluster.all(Resource.NODES).toList(),
+                Versions::ofKubelet,
+                (_, version) -> SkewPolicy.ofNodeAgent(version, servers.getFirst(), servers.getLast())
+                        .map(wrong -> "kubelet " + wrong),
+                "kubeadm upgrade node",
+                new Outcome.Question(
+                        "Not every kubelet reports a version. Is each at most 3 minor versions older than the API server?",
+                        NODES));
+    }
+
+    private static Outcome proxies(Cluster cluster) {
+        List<Release> servers = apiServers(cluster);
+        Map<String, Release> kubelets = new HashMap<>();
+        cluster.all(Resource.NODES)
+                .forEach(node -> ofKubelet(node).ifPresent(version -> kubelets.put(node.name(), version)));
+        return judge(
+                ControlPlane.pods(cluster, "kube-proxy"),
+                Versions::ofImage,
+                (pod, version) -> SkewPolicy.ofNodeAgent(version, servers.getFirst(), servers.getLast())
+                        .or(() -> Optional.ofNullable(kubelets.get(pod.text("/spec/nodeName")))
+                                .flatMap(kubelet -> SkewPolicy.ofProxyBeside(version, kubelet))),
+                "kubectl set image daemonset/kube-proxy -n kube-system kube-proxy=IMAGE:v" + servers.getFirst(),
+                new Outcome.Question(
+                        "If kube-proxy runs, is it at most 3 minor versions older than the API server?",
+                        "kube-proxy --version"));
+    }
+
+    private static Outcome etcd(Cluster cluster) {
+        Release newest = apiServers(cluster).getLast();
+        return judge(
+                ControlPlane.pods(cluster, "etcd"),
+                Versions::ofImage,
+                (_, version) -> SkewPolicy.ofEtcd(version, newest),
+                "kubeadm upgrade plan",
+                new Outcome.Question(
+                        "Objects do not show etcd's version. Does it suit Kubernetes " + newest.line() + "?",
+                        "etcdctl endpoint status --cluster -w table"));
+    }
+
+    private static Outcome runtimes(Cluster cluster) {
+        Function<Item, String[]> runtime =
+                node -> node.text("/status/nodeInfo/containerRuntimeVersion").split("://", 2);
+        return judge(
+                cluster.all(Resource.NODES).toList(),
+                node -> Optional.of(runtime.apply(node))
+                        .filter(parts -> parts.length == 2 && RUNTIMES.contains(parts[0]))
+                        .flatMap(parts -> Release.of(parts[1])),
+                (node, version) -> SkewPolicy.ofRuntime(
+                        runtime.apply(node)[0], version, ofKubelet(node).orElse(cluster.version())),
+                NODES,
+                new Outcome.Question(
+                        "Not every node reports containerd or CRI-O. Does each runtime support its kubelet's release?",
+                        NODES));
+    }
+
+    private static Outcome judge(
+            List<Item> components,
+            Function<Item, Optional<Release>> version,
+            BiFunction<Item, Release, Optional<String>> rule,
+            String command,
+            Outcome.Question unseen) {
+        boolean seen = !components.isEmpty()
+                && components.stream().allMatch(each -> version.apply(each).isPresent());
+        String found = components.stream()
+                .flatMap(each -> version.apply(each).stream())
+                .sorted()
+                .distinct()
+                .map(Release::toString)
+                .collect(Collectors.joining(", "));
+        return Outcome.of(
+                components.stream()
+                        .flatMap(each -> version
+                                .apply(each)
+                                .flatMap(release -> rule.apply(each, release))
+                                .map(wrong -> each.finding(wrong, command))
+                                .stream()),
+                seen ? new Outcome.Passed(found) : unseen);
+    }
+
+    /** The oldest first. */
+    private static List<Release> apiServers(Cluster cluster) {
+        return Stream.concat(
+                        Stream.of(cluster.version()),
+                        ControlPlane.pods(cluster, "kube-apiserver").stream().flatMap(pod -> ofImage(pod).stream()))
+                .sorted()
+                .toList();
+    }
+
+    private static Optional<Release> ofImage(Item pod) {
+        return Release.of(Image.of(pod.at("/spec/containers/0")).tag());
+    }
+
+    private static Optional<Release> ofKubelet(Item node) {
+        return Release.of(node.text("/status/nodeInfo/kubeletVersion"));
+    }
+}

@@ -1,0 +1,104 @@
+package io.davit.app.audit;
+
+import io.davit.model.selector.LabelSelector;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/** An object that runs pods, with their template; or a pod that has no such object. */
+record Workload(Item item, JsonNode template) {
+
+    private static final Set<String> WITH_TEMPLATE =
+            Set.of("Deployment", "ReplicaSet", "StatefulSet", "DaemonSet", "Job", "CronJob");
+
+    /** Those of all namespaces, without finished pods and Jobs. */
+    static Stream<Workload> all(Cluster cluster) {
+        return of(
+                cluster,
+                Resource.DEPLOYMENTS,
+                Resource.STATEFUL_SETS,
+                Resource.DAEMON_SETS,
+                Resource.CRON_JOBS,
+                Resource.REPLICA_SETS,
+                Resource.JOBS,
+                Resource.PODS);
+    }
+
+    static Stream<Workload> judged(Cluster cluster) {
+        return all(cluster).filter(each -> cluster.judges(each.item.namespace()));
+    }
+
+    /** Deployments and StatefulSets that are judged, and not scaled to zero. */
+    static Stream<Workload> replicated(Cluster cluster) {
+        return of(cluster, Resource.DEPLOYMENTS, Resource.STATEFUL_SETS)
+                .filter(each -> cluster.judges(each.item.namespace()) && each.replicas() > 0);
+    }
+
+    static Stream<Workload> of(Cluster cluster, Resource... resources) {
+        return Stream.of(resources)
+                .flatMap(cluster::all)
+                .filter(each -> !isCopy(each) && !isOver(each))
+                .map(each -> new Workload(
+                        each,
+                        switch (each.resource()) {
+                            case PODS -> each.json();
+                            case CRON_JOBS -> each.at("/spec/jobTemplate/spec/template");
+                            default -> each.at("/spec/template");
+                        }));
+    }
+
+    /** Whether it was made from the template of another workload. */
+    static boolean isCopy(Item item) {
+        return item.each("/metadata/ownerReferences")
+                .anyMatch(owner -> owner.path("controller").asBoolean(false)
+                        && Set.of("apps/v1", "batch/v1")
+                                .contains(owner.path("apiVersion").asString(""))
+                        && WITH_TEMPLATE.contains(owner.path("kind").asString("")));
+    }
+
+    private static boolean isOver(Item item) {
+        return switch (item.resource()) {
+            case PODS -> Set.of("Succeeded", "Failed").contains(item.text("/status/phase"));
+            case JOBS ->
+                item.condition("Complete", "True").isPresent()
+                        || item.condition("Failed", "True").isPresent();
+            case REPLICA_SETS -> item.at("/spec/replicas").asInt(1) == 0;
+            default -> false;
+        };
+    }
+
+    int replicas() {
+        return item.at("/spec/replicas").asInt(1);
+    }
+
+    JsonNode pod() {
+        return template.path("spec");
+    }
+
+    /** Init containers, too. */
+    Stream<JsonNode> containers() {
+        return Stream.concat(
+                pod().path("initContainers").valueStream(),
+                pod().path("containers").valueStream());
+    }
+
+    /** Whether the label selector at the pointer of another object selects its pods. */
+    boolean isSelectedBy(Item other, String pointer) {
+        return other.namespace().equals(item.namespace())
+                && other.at(pointer).isObject()
+                && LabelSelector.of(other.at(pointer)).matches(Item.strings(template.at("/metadata/labels")));
+    }
+
+    /** A finding for each container about which the function has complaints. */
+    Stream<Finding> ofContainers(Function<JsonNode, List<String>> complaints, Function<String, String> command) {
+        return containers().flatMap(container -> {
+            String name = container.path("name").asString("");
+            List<String> said = complaints.apply(container);
+            return said.isEmpty()
+                    ? Stream.empty()
+                    : Stream.of(item.finding("container " + name + " " + String.join(", ", said), command.apply(name)));
+        });
+    }
+}

@@ -1,0 +1,32 @@
+package io.davit.app.backup;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** {@code davit backup}: starts runs of Backups, and looks into those that were made, with or without a cluster. */
+@Command(
+        name = "backup",
+        description = "Starts backups, and lists, compares, tests and restores them.",
+        mixinStandardHelpOptions = true,
+        subcommands = {
+            BackupNowCommand.class,
+            BackupListCommand.class,
+            BackupDescribeCommand.class,
+            BackupDiffCommand.class,
+            BackupVerifyCommand.class,
+            BackupRestoreCommand.class
+        },
+        synopsisSubcommandLabel = "COMMAND")
+public final class BackupCommand implements Runnable {
+
+    @Spec
+    private CommandSpec spec;
+
+    @Override
+    public void run() {
+        throw new ParameterException(
+                spec.commandLine(), "say what to do: now, list, describe, diff, verify or restore");
+    }
+}

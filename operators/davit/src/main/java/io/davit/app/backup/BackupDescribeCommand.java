@@ -1,0 +1,54 @@
+package io.davit.app.backup;
+
+import io.davit.app.cli.Logging;
+import io.davit.app.cli.TextTable;
+import io.davit.backup.inspection.RunSummary;
+import io.davit.repository.Repository;
+import io.davit.repository.run.Run;
+import io.davit.repository.run.RunReader;
+import java.io.PrintWriter;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
+/** {@code davit backup describe}: what a run has. */
+@Command(
+        name = "describe",
+        description = "Shows what a run has, and whether it can be restored. No cluster is needed.",
+        mixinStandardHelpOptions = true)
+final class BackupDescribeCommand implements Runnable {
+
+    @Mixin
+    private RunOption run = new RunOption();
+
+    @Mixin
+    private RepositoryOption location = new RepositoryOption();
+
+    @Spec
+    private CommandSpec spec;
+
+    @Override
+    public void run() {
+        Logging.verbosity(0);
+        PrintWriter out = spec.commandLine().getOut();
+        try (Repository repository = location.open()) {
+            Run found = run.find(repository);
+            out.println("Run:        " + found.id());
+            out.println("Cluster:    " + found.cluster().orElse("unknown"));
+            out.println("Started:    " + found.started());
+            out.println("Completed:  " + found.completed());
+            out.println("Size:       " + TextTable.size(found.bytes()) + ", of which "
+                    + TextTable.size(found.storedBytes()) + " were new in the location");
+            out.println("Verified:   "
+                    + found.verification()
+                            .map(each -> (each.passed() ? "yes, " : "no, ") + each.time() + ": " + each.message())
+                            .orElse("not tried"));
+            out.println("Contents:");
+            try (RunReader reader = repository.read(found.id())) {
+                RunSummary.of(reader).forEach((what, count) -> out.printf("  %-50s %,9d%n", what, count));
+            }
+            out.flush();
+        }
+    }
+}

@@ -1,0 +1,63 @@
+package io.davit.app.backup;
+
+import io.davit.app.cli.Logging;
+import io.davit.app.cli.Problem;
+import io.davit.backup.inspection.RunDifferences;
+import io.davit.repository.Repository;
+import io.davit.repository.run.Run;
+import io.davit.repository.run.RunReader;
+import java.io.PrintWriter;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code davit backup diff}: what has changed between two runs. */
+@Command(
+        name = "diff",
+        description = "Shows which objects were added, removed and changed between two runs. No cluster is needed;"
+                + " values of Secrets are not shown.",
+        mixinStandardHelpOptions = true)
+final class BackupDiffCommand implements Runnable {
+
+    @Parameters(
+            index = "0",
+            paramLabel = "BACKUP",
+            description = "The Backup's name; one of another namespace than default is named namespace/name.")
+    private String backup = "";
+
+    @Parameters(index = "1", arity = "0..1", paramLabel = "FROM", description = "A run (default: the last but one).")
+    private @Nullable String from;
+
+    @Parameters(index = "2", arity = "0..1", paramLabel = "TO", description = "A later run (default: the newest).")
+    private @Nullable String to;
+
+    @Mixin
+    private RepositoryOption location = new RepositoryOption();
+
+    @Spec
+    private CommandSpec spec;
+
+    @Override
+    public void run() {
+        Logging.verbosity(0);
+        PrintWriter out = spec.commandLine().getOut();
+        try (Repository repository = location.open()) {
+            List<Run> runs = RunOption.of(repository, backup);
+            if (from == null && runs.size() == 1) {
+                throw new Problem("there is only one run to compare");
+            }
+            Run before = from == null ? runs.get(1) : RunOption.find(runs, from);
+            Run after = to == null ? runs.getFirst() : RunOption.find(runs, to);
+            out.println(before.id().name() + " to " + after.id().name());
+            try (RunReader old = repository.read(before.id());
+                    RunReader now = repository.read(after.id())) {
+                RunDifferences.between(old, now, out::println);
+            }
+            out.flush();
+        }
+    }
+}

@@ -1,0 +1,52 @@
+package io.davit.app.backup;
+
+import io.davit.app.cli.Logging;
+import io.davit.repository.Repository;
+import io.davit.repository.error.RepositoryException;
+import io.davit.repository.run.Run;
+import java.io.PrintWriter;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code davit backup list}: the runs that a location has. */
+@Command(
+        name = "list",
+        description = "Lists the runs in a location, newest first. No cluster is needed.",
+        mixinStandardHelpOptions = true)
+final class BackupListCommand implements Callable<Integer> {
+
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "BACKUP",
+            description = "Only runs of this one; one of another namespace than default is named namespace/name.")
+    private @Nullable String backup;
+
+    @Mixin
+    private RepositoryOption location = new RepositoryOption();
+
+    @Spec
+    private CommandSpec spec;
+
+    @Override
+    public Integer call() {
+        Logging.verbosity(0);
+        PrintWriter out = spec.commandLine().getOut();
+        PrintWriter err = spec.commandLine().getErr();
+        try (Repository repository = location.open()) {
+            List<Run> runs = backup == null ? repository.runsWithUntested() : RunOption.of(repository, backup);
+            out.print(RunTable.of(runs));
+            out.flush();
+            List<RepositoryException> problems = repository.problems();
+            problems.forEach(problem -> err.println("davit backup list: " + problem.getMessage()));
+            err.flush();
+            return problems.isEmpty() ? ExitCode.OK : ExitCode.SOFTWARE;
+        }
+    }
+}

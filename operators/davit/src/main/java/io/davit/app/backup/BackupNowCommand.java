@@ -1,0 +1,128 @@
+package io.davit.app.backup;
+
+import io.davit.app.cli.KubeconfigOption;
+import io.davit.app.cli.Logging;
+import io.davit.app.cli.NamespaceOption;
+import io.davit.app.cli.Problem;
+import io.davit.app.client.Access;
+import io.davit.app.client.Api;
+import io.davit.copies.schedule.TimeSuffix;
+import io.davit.model.json.Json;
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** {@code davit backup now}: starts a run without waiting for its schedule. */
+@Command(
+        name = "now",
+        description = "Starts a run of a Backup, and waits until its copy was restored for a test.",
+        footer = {"", "For example: davit backup now nightly -n shop"},
+        mixinStandardHelpOptions = true)
+final class BackupNowCommand implements Callable<Integer> {
+
+    private static final String GROUP = "/apis/davit.io/v1/namespaces/";
+    private static final Duration PAUSE = Duration.ofMillis(500);
+
+    @Parameters(paramLabel = "BACKUP", description = "The Backup's name.")
+    private String name = "";
+
+    @Option(names = "--no-wait", description = "Ends as soon as the run was asked for.")
+    private boolean ends;
+
+    @Mixin
+    private NamespaceOption namespace = new NamespaceOption();
+
+    @Mixin
+    private KubeconfigOption kubeconfig = new KubeconfigOption();
+
+    @Spec
+    private CommandSpec spec;
+
+    @Override
+    public Integer call() throws InterruptedException {
+        Logging.verbosity(0);
+        Access access = kubeconfig.access();
+        String where = namespace.or(access);
+        try (Api api = new Api(access)) {
+            if (!api.get(GROUP + where + "/backups/" + name).ok()) {
+                throw new Problem(missing(api, where));
+            }
+            String run = name + "-" + TimeSuffix.of(Instant.now());
+            String path = GROUP + where + "/backupruns/" + run;
+            Api.Answer made = api.apply(path, run(run));
+            if (made.code() >= 300) {
+                throw new Problem(made.message());
+            }
+            say("Started " + run);
+            return ends ? ExitCode.OK : follow(api, path);
+        }
+    }
+
+    private String missing(Api api, String where) {
+        return api.get(GROUP + where + "/backups").ok()
+                ? "there is no Backup \"%s\" in the namespace %s: name another with -n, or see kubectl get backups -A"
+                        .formatted(name, where)
+                : api.server() + " has no Backups that you may read: is the backup operator installed there?";
+    }
+
+    private ObjectNode run(String run) {
+        ObjectNode object = Json.object().put("apiVersion", "davit.io/v1").put("kind", "BackupRun");
+        object.putObject("metadata").put("name", run);
+        object.putObject("spec").putObject("backupRef").put("name", name);
+        return object;
+    }
+
+    /** Prints how far the run is, until it is known whether its copy is good. */
+    private int follow(Api api, String path) throws InterruptedException {
+        String told = "";
+        while (true) {
+            Api.Answer answer = api.get(path);
+            if (!answer.ok()) {
+                throw new Problem("the run is gone: " + answer.message());
+            }
+            JsonNode status = answer.body().path("status");
+            String progress = status.path("progress")
+                    .asString(condition(status, "Ready").path("message").asString(""));
+            if (!progress.isEmpty() && !progress.equals(told)) {
+                say(progress);
+                told = progress;
+            }
+            JsonNode verified = condition(status, "Verified");
+            String result = verified.path("status").asString("Unknown");
+            if (!result.equals("Unknown")) {
+                say(verified.path("message").asString(""));
+                return result.equals("True") ? ExitCode.OK : ExitCode.SOFTWARE;
+            }
+            if (status.has("completionTime") && !status.has("verification")) {
+                return ExitCode.OK; // files in Git have no test
+            }
+            Thread.sleep(PAUSE);
+        }
+    }
+
+    private static JsonNode condition(JsonNode status, String type) {
+        for (JsonNode condition : status.path("conditions")) {
+            if (condition.path("type").asString("").equals(type)) {
+                return condition;
+            }
+        }
+        return MissingNode.getInstance();
+    }
+
+    private void say(String line) {
+        PrintWriter out = spec.commandLine().getOut();
+        out.println(line);
+        out.flush();
+    }
+}

@@ -1,0 +1,66 @@
+package io.davit.app.backup;
+
+import io.davit.app.cli.Logging;
+import io.davit.backup.verification.Verifier;
+import io.davit.repository.Repository;
+import io.davit.repository.error.RepositoryException;
+import io.davit.repository.run.Run;
+import io.davit.repository.run.RunReader;
+import io.davit.repository.run.Verification;
+import java.io.PrintWriter;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
+/** {@code davit backup verify}: restores a run for a test. */
+@Command(
+        name = "verify",
+        description = "Restores a run into an API server of its own, and compares each object. No cluster is needed.",
+        footer = {"", "The result is kept with the run, as the operator's own tests are."},
+        mixinStandardHelpOptions = true)
+final class BackupVerifyCommand implements Callable<Integer> {
+
+    @Mixin
+    private RunOption run = new RunOption();
+
+    @Mixin
+    private RepositoryOption location = new RepositoryOption();
+
+    @Spec
+    private CommandSpec spec;
+
+    @Override
+    public Integer call() {
+        Logging.verbosity(0);
+        PrintWriter out = spec.commandLine().getOut();
+        try (Repository repository = location.open()) {
+            Run found = run.find(repository);
+            Verification verification;
+            try (RunReader reader = repository.read(found.id())) {
+                verification = new Verifier().verify(reader);
+            }
+            out.println(
+                    found.id() + (verification.passed() ? " is good: " : " is not good: ") + verification.message());
+            out.flush();
+            save(repository, found, verification);
+            return verification.passed() ? ExitCode.OK : ExitCode.SOFTWARE;
+        }
+    }
+
+    /** Read-only credentials are enough to verify a run. */
+    private void save(Repository repository, Run found, Verification verification) {
+        try {
+            repository.add(found.id(), verification);
+        } catch (RepositoryException e) {
+            if (e.reason() != RepositoryException.Reason.Denied) {
+                throw e;
+            }
+            PrintWriter err = spec.commandLine().getErr();
+            err.println("Warning: the result was not saved: " + e.getMessage());
+            err.flush();
+        }
+    }
+}

@@ -1,0 +1,161 @@
+package io.davit.app.backup;
+
+import io.davit.apiserver.files.SavedText;
+import io.davit.app.cli.Problem;
+import io.davit.app.up.flags.BackupFlags;
+import io.davit.repository.Repository;
+import io.davit.repository.blobstore.AwsSettings;
+import io.davit.repository.blobstore.DirectoryPlace;
+import io.davit.repository.blobstore.Place;
+import io.davit.repository.blobstore.S3Bucket;
+import io.davit.repository.blobstore.S3Place;
+import io.davit.repository.crypto.Key;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.Base64;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** Which repository of backups a command reads, and with which key. */
+public final class RepositoryOption {
+
+    private static final String S3 = "s3://";
+
+    @Option(
+            names = "--location",
+            paramLabel = "PLACE",
+            description = "Where the backups are: a directory, or s3://BUCKET/PREFIX with the credentials of the AWS"
+                    + " command line (default: those of davit up, .davit/backups/own).")
+    private @Nullable String location;
+
+    @Option(names = "--endpoint", paramLabel = "URL", description = "The address of an S3 server that is not Amazon's.")
+    private @Nullable URI endpoint;
+
+    @Option(
+            names = "--region",
+            paramLabel = "REGION",
+            description =
+                    "The bucket's region (default: AWS_REGION, AWS_DEFAULT_REGION, that of the profile, us-east-1).")
+    private @Nullable String region;
+
+    @Option(
+            names = "--profile",
+            paramLabel = "NAME",
+            description = "The AWS profile, which may use SSO (default: AWS_PROFILE).")
+    private @Nullable String profile;
+
+    @Option(
+            names = "--ca-bundle",
+            paramLabel = "FILE",
+            description = "The CA certificates of the S3 server, as PEM (default: AWS_CA_BUNDLE, that of the profile).")
+    private @Nullable Path caBundle;
+
+    @Option(
+            names = "--force-path-style",
+            description = "Names the bucket in the URL's path, not in its host name (default with --endpoint;"
+                    + " --force-path-style=false turns it off).")
+    private @Nullable Boolean pathStyle;
+
+    @Option(
+            names = "--key-file",
+            paramLabel = "FILE",
+            description = "The key: 32 bytes, or base64 of them as a Secret has it (default: .davit/backup.key).")
+    private @Nullable Path keyFile;
+
+    @Option(names = "--password-file", paramLabel = "FILE", description = "The password, in place of a key.")
+    private @Nullable Path passwordFile;
+
+    @Option(
+            names = "--kms-endpoint",
+            paramLabel = "SOCKET",
+            description = "The socket of a KMS v2 plugin, such as unix:///run/kms.sock, in place of a key.")
+    private @Nullable String kms;
+
+    public Repository open() {
+        Key key = key();
+        return Repository.openExisting(place(), key, InstantSource.system());
+    }
+
+    private Key key() {
+        if (kms == null) {
+            return passwordFile != null
+                    ? password(passwordFile)
+                    : key(keyFile == null ? BackupFlags.USUAL_KEY : keyFile);
+        }
+        if (keyFile != null || passwordFile != null) {
+            throw new Problem("--kms-endpoint replaces the key: omit --key-file and --password-file");
+        }
+        return Key.ofKms(Path.of(kms.replaceFirst("^unix://", "")));
+    }
+
+    private Place place() {
+        if (location == null || !location.startsWith(S3)) {
+            Path directory = location == null ? BackupFlags.USUAL_PLACE : Path.of(location);
+            if (!Files.isDirectory(directory)) {
+                throw new Problem(directory + " is no directory: name the place of the backups with --location");
+            }
+            return new DirectoryPlace(directory);
+        }
+        String[] parts = location.substring(S3.length()).split("/", 2);
+        if (parts[0].isEmpty()) {
+            throw new Problem("--location names no bucket: it must be like s3://bucket/prefix");
+        }
+        try {
+            return new S3Place(configured(S3Bucket.named(parts[0]).withPrefix(parts.length == 2 ? parts[1] : "")));
+        } catch (IllegalArgumentException e) {
+            throw new Problem("cannot open " + location + ": " + e.getMessage(), e);
+        }
+    }
+
+    private S3Bucket configured(S3Bucket named) {
+        AwsSettings settings = AwsSettings.of(profile);
+        S3Bucket bucket = named.withRegion(region == null ? settings.region() : region);
+        if (endpoint != null) {
+            if (endpoint.getHost() == null) {
+                throw new Problem("--endpoint must be a URL such as https://s3.example.com");
+            }
+            bucket = bucket.withEndpoint(endpoint);
+        }
+        if (profile != null) {
+            bucket = bucket.withProfile(profile);
+        }
+        if (pathStyle != null) {
+            bucket = bucket.withPathStyle(pathStyle);
+        }
+        Path certificates = caBundle == null ? settings.caBundle().orElse(null) : caBundle;
+        return certificates == null ? bucket : bucket.withCaBundle(SavedText.read("the CA bundle", certificates));
+    }
+
+    private static Key password(Path file) {
+        try {
+            return Key.ofPassword(SavedText.read("the password file", file).strip());
+        } catch (IllegalArgumentException e) {
+            throw new Problem(file + ": " + e.getMessage(), e);
+        }
+    }
+
+    private static Key key(Path file) {
+        try {
+            byte[] bytes = Files.readAllBytes(file);
+            return Key.of(bytes.length == Key.LENGTH ? bytes : decoded(file));
+        } catch (IOException e) {
+            throw new Problem("cannot read the key in " + file + ": name its file with --key-file", e);
+        }
+    }
+
+    private static byte[] decoded(Path file) {
+        try {
+            byte[] key = Base64.getMimeDecoder()
+                    .decode(SavedText.read("the key file", file).strip());
+            if (key.length == Key.LENGTH) {
+                return key;
+            }
+        } catch (IllegalArgumentException e) {
+            // said below
+        }
+        throw new Problem(file + " has neither a key of " + Key.LENGTH + " bytes nor base64 of one");
+    }
+}

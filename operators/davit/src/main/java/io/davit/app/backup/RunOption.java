@@ -1,0 +1,75 @@
+package io.davit.app.backup;
+
+import io.davit.app.cli.Problem;
+import io.davit.repository.Repository;
+import io.davit.repository.run.Run;
+import io.davit.repository.run.RunId;
+import java.io.PrintWriter;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Which run of a Backup a command reads. */
+final class RunOption {
+
+    @Parameters(
+            index = "0",
+            paramLabel = "BACKUP",
+            description = "The Backup's name; one of another namespace than default is named namespace/name.")
+    private String backup = "";
+
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            paramLabel = "RUN",
+            description = "The run's name (default: the newest verified one).")
+    private @Nullable String run;
+
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec command;
+
+    /** All of the Backup, newest first. */
+    static List<Run> of(Repository repository, String backup) {
+        String series = series(backup);
+        List<Run> runs = repository.runsWithUntested(series);
+        if (runs.isEmpty()) {
+            throw new Problem("there is no run of %s here: see davit backup list".formatted(series));
+        }
+        return runs;
+    }
+
+    private static String series(String backup) {
+        return backup.contains("/") ? backup : "default/" + backup;
+    }
+
+    static Run find(List<Run> runs, String name) {
+        return runs.stream()
+                .filter(each -> each.id().name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new Problem("there is no run \"%s\" of %s: see davit backup list"
+                        .formatted(name, runs.getFirst().id().series())));
+    }
+
+    Run find(Repository repository) {
+        String series = series(backup);
+        String name = run;
+        if (name != null) {
+            return repository.run(new RunId(series, name)).orElseGet(() -> find(of(repository, backup), name));
+        }
+        Optional<Run> verified = repository.newestVerified(series);
+        Run newest = of(repository, backup).getFirst();
+        Run found = verified.orElseThrow(
+                () -> new Problem("no run of %s was verified: name one of them".formatted(series)));
+        if (!newest.id().equals(found.id())) {
+            PrintWriter err = command.commandLine().getErr();
+            err.printf(
+                    "Warning: using %s, because the newer %s is not verified%n",
+                    found.id().name(), newest.id().name());
+            err.flush();
+        }
+        return found;
+    }
+}

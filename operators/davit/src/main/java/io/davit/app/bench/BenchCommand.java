@@ -1,0 +1,289 @@
+package io.davit.app.bench;
+
+import io.davit.app.cli.Logging;
+import io.davit.app.cli.Problem;
+import io.davit.app.jvm.ThisJvm;
+import io.davit.app.jvm.WarmStart;
+import io.davit.app.up.flags.EtcdAccess;
+import io.davit.bench.AdmissionBench;
+import io.davit.bench.Bench;
+import io.davit.bench.BenchOptions;
+import io.davit.bench.RawServer;
+import io.davit.bench.SecurityBench;
+import io.davit.bench.ServerProcess;
+import io.davit.bench.operator.OperatorBench;
+import io.davit.bench.operator.autoscaling.AutoscalingBench;
+import io.davit.bench.operator.controllers.ControllersBench;
+import io.davit.bench.operator.scheduling.SchedulingBench;
+import io.davit.bench.operator.webhooks.WebhookBench;
+import io.davit.bench.operator.workloads.Scale;
+import io.davit.bench.operator.workloads.WorkloadsBench;
+import io.davit.storage.embedded.bench.StoreBench;
+import io.davit.storage.etcd.EtcdOptions;
+import io.davit.storage.etcd.EtcdStore;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** {@code davit bench}: the whole-system benchmark. */
+@Command(
+        name = "bench",
+        description = "Measures a server of its own, over TLS and authenticated, beside a raw server and a bare log.",
+        footer = {"", "Loopback only, in a temporary directory, and it ends by itself: 10 minutes, or 2 with --short."},
+        mixinStandardHelpOptions = true)
+public final class BenchCommand implements Callable<Integer> {
+
+    /** The launcher enables huge pages for this many nodes or more, and so does the benchmark. */
+    private static final int MANY_NODES = 100;
+
+    private static final int OBJECTS = 50_000;
+    private static final int OBJECTS_SHORT = 3_000;
+
+    /** Thrice what an object takes: collecting needs room. */
+    private static final long ROOM_PER_OBJECT = 5_000;
+
+    private static final int WATCHERS = 1_000;
+    private static final int WATCHERS_SHORT = 100;
+
+    /** The store and the logs beside it take turns of this length, so often. */
+    private static final Duration TURN = Duration.ofMillis(250);
+
+    /** Where one turn is all. */
+    private static final Duration LONG_TURN = Duration.ofSeconds(2);
+
+    private static final int TURNS = 30;
+    private static final int TURNS_SHORT = 4;
+
+    /** Custom resources that operators reconcile. */
+    private static final int RESOURCES = 10_000;
+
+    private static final int RESOURCES_SHORT = 1_000;
+
+    /** Objects that controllers delete with their owner. */
+    private static final int DEPENDENTS = 10_000;
+
+    /** Objects that controllers delete with their namespace. */
+    private static final int CONTENT = 5_000;
+
+    private static final int AUTOSCALERS = 10_000;
+
+    private static final int DEFINITIONS = 490;
+    private static final int DEFINITIONS_SHORT = 20;
+
+    private static final int STARTS = 9;
+
+    private final String prefix = "/davit-bench-" + Long.toString(System.currentTimeMillis(), Character.MAX_RADIX);
+
+    @Option(
+            names = "--short",
+            description =
+                    "A minute or two, without security, admission, autoscalers and controllers; figures vary more.")
+    private boolean brief;
+
+    @Option(
+            names = "--objects",
+            paramLabel = "N",
+            description = "Objects of 1.5 KB to list (default: " + OBJECTS + ", short: " + OBJECTS_SHORT + ").")
+    private @Nullable Integer objects;
+
+    @Option(
+            names = "--watchers",
+            paramLabel = "N",
+            description = "Connections that watch (default: " + WATCHERS + ", short: " + WATCHERS_SHORT + ").")
+    private @Nullable Integer watchers;
+
+    @Option(
+            names = "--only",
+            paramLabel = "PARTS",
+            split = ",",
+            description =
+                    "Measures only these: server, security, admission, store, operators, webhooks, scheduler, autoscalers, workloads, controllers.")
+    private @Nullable List<Part> only;
+
+    @Option(
+            names = "--etcd-servers",
+            paramLabel = "URL",
+            description = "Keeps Davit's objects on this etcd, without TLS, under keys that are deleted again."
+                    + " Davit compacts its history.")
+    private @Nullable String etcd;
+
+    @Mixin
+    private PeerFlags peer = new PeerFlags();
+
+    @Spec
+    private CommandSpec spec;
+
+    /** What has a table of its own. */
+    private enum Part {
+        SERVER,
+        SECURITY,
+        ADMISSION,
+        STORE,
+        OPERATORS,
+        WEBHOOKS,
+        SCHEDULER,
+        AUTOSCALERS,
+        WORKLOADS,
+        CONTROLLERS;
+
+        /** These take minutes even at a small scale. */
+        static final Set<Part> LONG = Set.of(SECURITY, ADMISSION, AUTOSCALERS, CONTROLLERS);
+    }
+
+    @Override
+    public Integer call() throws Exception {
+        Logging.verbosity(0);
+        PrintWriter out = spec.commandLine().getOut();
+        for (Part part : Part.values()) {
+            if (only == null ? !(brief && Part.LONG.contains(part)) : only.contains(part)) {
+                System.err.println(part.name().toLowerCase(Locale.ROOT));
+                out.println(measure(part, System.err));
+                out.flush();
+            }
+        }
+        return ExitCode.OK;
+    }
+
+    private String measure(Part part, PrintStream progress) throws Exception {
+        Duration turn = brief ? TURN : LONG_TURN;
+        Scale scale = brief ? Scale.BRIEF : Scale.FULL;
+        return switch (part) {
+            case SERVER -> measureServer(progress);
+            case SECURITY -> "what security costs\n" + SecurityBench.run(options(), progress);
+            case ADMISSION -> AdmissionBench.run(options(), progress);
+            case STORE -> "durable creates of the store alone\n" + storeAlone();
+            case OPERATORS -> measureOperators(progress);
+            case WEBHOOKS -> "webhooks\n" + WebhookBench.run(turn, progress);
+            case SCHEDULER -> "scheduler\n" + SchedulingBench.run(turn, progress);
+            case AUTOSCALERS ->
+                String.format(Locale.ROOT, "%,d autoscalers, with an API server that only answers%n", AUTOSCALERS)
+                        + AutoscalingBench.run(AUTOSCALERS, progress);
+            case WORKLOADS ->
+                String.format(Locale.ROOT, "workloads on %,d simulated nodes%n", scale.nodes())
+                        + againstServer(
+                                scale.nodes(),
+                                (kubeconfig, server) -> WorkloadsBench.run(kubeconfig, server, scale, progress),
+                                progress);
+            case CONTROLLERS ->
+                "controllers\n"
+                        + againstServer(
+                                1,
+                                (kubeconfig, server) -> ControllersBench.run(kubeconfig, DEPENDENTS, CONTENT, progress),
+                                progress);
+        };
+    }
+
+    private String measureServer(PrintStream progress) {
+        if (etcd == null) {
+            return Bench.run(options(), progress);
+        }
+        EtcdOptions keys = new EtcdOptions(new EtcdAccess().to(etcd).servers(), null, null, null, prefix);
+        EtcdStore.open(keys).close(); // fails early; while open, it would be sent every change
+        try {
+            return Bench.run(options(), progress);
+        } finally {
+            try (EtcdStore store = EtcdStore.open(keys)) {
+                store.deleteAll();
+            }
+        }
+    }
+
+    private String measureOperators(PrintStream progress) throws Exception {
+        int resources = brief ? RESOURCES_SHORT : RESOURCES;
+        return String.format(
+                        Locale.ROOT,
+                        "an API layer in a warm JVM answers after %.2f s%n%noperators%n",
+                        WarmStart.median(STARTS))
+                + againstServer(
+                        1, (kubeconfig, server) -> OperatorBench.run(kubeconfig, resources, progress), progress);
+    }
+
+    /** Measures against one API server, as its administrator. */
+    private interface Measurement {
+        String run(Path kubeconfig, ServerProcess server) throws Exception;
+    }
+
+    private String againstServer(int nodes, Measurement measurement, PrintStream progress) throws Exception {
+        Path directory = Files.createTempDirectory("davit-bench");
+        Path kubeconfig = directory.resolve("kubeconfig");
+        Path errors = directory.resolve("errors");
+        List<String> command = new ArrayList<>(options().server());
+        if (nodes >= MANY_NODES && hasHugePages()) {
+            command.add(1, "-XX:+UseTransparentHugePages");
+        }
+        command.addAll(List.of("--in-memory", "--port", "0", "--kubeconfig", kubeconfig.toString()));
+        command.addAll(List.of("--nodes", Integer.toString(nodes)));
+        try (ServerProcess server = ServerProcess.start(command, errors)) {
+            progress.println("  against " + server.address());
+            return measurement.run(kubeconfig, server);
+        } finally {
+            Files.deleteIfExists(kubeconfig);
+            Files.deleteIfExists(errors);
+            Files.delete(directory);
+        }
+    }
+
+    private static boolean hasHugePages() throws IOException {
+        Path mode = Path.of("/sys/kernel/mm/transparent_hugepage/enabled");
+        return Files.isReadable(mode) && !Files.readString(mode).contains("[never]");
+    }
+
+    private String storeAlone() {
+        Path directory = Path.of(System.getProperty("java.io.tmpdir"));
+        try {
+            StringWriter table = new StringWriter();
+            StoreBench.print(
+                    StoreBench.run(directory, TURN, brief ? TURNS_SHORT : TURNS, 1, 16), new PrintWriter(table));
+            return table.toString();
+        } catch (IOException e) {
+            throw new Problem("cannot measure the store in " + directory + ": " + e.getMessage());
+        }
+    }
+
+    private BenchOptions options() {
+        int filled = atLeast("--objects", objects, brief ? OBJECTS_SHORT : OBJECTS, 1000);
+        List<String> server = ThisJvm.runningDavit();
+        server.addAll(1, roomFor(filled));
+        server.add("up");
+        return new BenchOptions(
+                server,
+                ThisJvm.running(RawServer.class),
+                filled,
+                atLeast("--watchers", watchers, brief ? WATCHERS_SHORT : WATCHERS, 1),
+                brief ? DEFINITIONS_SHORT : DEFINITIONS,
+                Duration.ofSeconds(brief ? 2 : 10),
+                brief ? 1 : 5,
+                etcd == null ? List.of() : List.of("--etcd-servers", etcd, "--etcd-prefix", prefix),
+                peer.read());
+    }
+
+    private int atLeast(String option, @Nullable Integer given, int normal, int least) {
+        if (given != null && given < least) {
+            throw new ParameterException(spec.commandLine(), option + " must be at least " + least);
+        }
+        return given == null ? normal : given;
+    }
+
+    /** What the server needs to hold so many objects, where the heap that it would get on this machine is smaller. */
+    private static List<String> roomFor(int objects) {
+        long needed = objects * ROOM_PER_OBJECT;
+        return needed <= Runtime.getRuntime().maxMemory() ? List.of() : List.of("-Xmx" + (needed >> 20) + "m");
+    }
+}

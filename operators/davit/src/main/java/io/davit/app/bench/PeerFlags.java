@@ -1,0 +1,91 @@
+package io.davit.app.bench;
+
+import io.davit.app.cli.Problem;
+import io.davit.app.client.Access;
+import io.davit.bench.BenchOptions;
+import io.davit.bench.Login;
+import io.davit.pki.Credential;
+import io.davit.pki.Pem;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** The API server that {@code davit bench} measures beside Davit. */
+final class PeerFlags {
+
+    @Option(
+            names = "--peer",
+            paramLabel = "URL|KUBECONFIG",
+            description = "Puts the same load on this API server too, and removes it again."
+                    + " The certificate of a server that is named by its URL is not checked.")
+    private @Nullable String peer;
+
+    @Option(names = "--token", paramLabel = "TOKEN", description = "The bearer token for the peer.")
+    private String token = "";
+
+    @Option(names = "--client-certificate", paramLabel = "FILE", description = "The certificate to show to the peer.")
+    private @Nullable Path certificate;
+
+    @Option(names = "--client-key", paramLabel = "FILE", description = "The key of that certificate.")
+    private @Nullable Path key;
+
+    @Option(
+            names = "--peer-process",
+            paramLabel = "PID",
+            split = ",",
+            description = "The peer's processes on this machine, for its CPU time and memory.")
+    private List<Long> processes = List.of();
+
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec spec;
+
+    BenchOptions.@Nullable Peer read() {
+        if (peer == null) {
+            return null;
+        }
+        if (!peer.contains("://")) {
+            Access access = Access.readAsKubectl(Path.of(peer));
+            String authority =
+                    access.insecure() || access.authorities().isEmpty() ? null : Pem.certificates(access.authorities());
+            return new BenchOptions.Peer(
+                    access.server(), new Login(access.token(), access.credential(), authority), processes);
+        }
+        if (token.isEmpty() && certificate == null && key == null) {
+            throw new ParameterException(
+                    spec.commandLine(), "--peer needs --token, or --client-certificate and --client-key");
+        }
+        return new BenchOptions.Peer(url(peer), new Login(token, credential(), null), processes);
+    }
+
+    private URI url(String text) {
+        try {
+            return URI.create(text);
+        } catch (IllegalArgumentException e) {
+            throw new ParameterException(
+                    spec.commandLine(), "--peer: " + text + " is no URL such as https://127.0.0.1:6443", e);
+        }
+    }
+
+    private @Nullable Credential credential() {
+        if (certificate == null && key == null) {
+            return null;
+        }
+        if (certificate == null || key == null) {
+            throw new ParameterException(
+                    spec.commandLine(), "--client-certificate and --client-key go together: give both, or none");
+        }
+        try {
+            return Credential.fromPem(Files.readAllBytes(certificate), Files.readAllBytes(key));
+        } catch (IOException | GeneralSecurityException e) {
+            throw new Problem("cannot use " + certificate + " with " + key + ": " + e.getMessage(), e);
+        }
+    }
+}

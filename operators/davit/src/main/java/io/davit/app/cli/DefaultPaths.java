@@ -1,0 +1,12 @@
+package io.davit.app.cli;
+
+import java.nio.file.Path;
+
+/** The paths that commands use when no option names one. */
+public final class DefaultPaths {
+
+    /** The data directory of {@code davit up}. */
+    public static final Path DATA = Path.of(".davit");
+
+    private DefaultPaths() {}
+}

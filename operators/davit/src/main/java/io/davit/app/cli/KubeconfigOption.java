@@ -1,0 +1,41 @@
+package io.davit.app.cli;
+
+import io.davit.app.client.Access;
+import java.io.File;
+import java.nio.file.Path;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** {@code --kubeconfig}, for every command that asks a server. */
+public final class KubeconfigOption {
+
+    private static final Path OF_UP = Path.of(".davit", "kubeconfig");
+
+    @Option(
+            names = "--kubeconfig",
+            paramLabel = "FILE",
+            description = "How to reach the server (default: $KUBECONFIG, else .davit/kubeconfig).")
+    private @Nullable Path file;
+
+    public boolean isGiven() {
+        return file != null;
+    }
+
+    public Access access() {
+        return access(System.getenv());
+    }
+
+    public Access access(Map<String, String> environment) {
+        return Access.readAsKubectl(file(environment));
+    }
+
+    /** The file that was named, else the one that kubectl would use, else that of {@code davit up}. */
+    public Path file(Map<String, String> environment) {
+        if (file != null) {
+            return file;
+        }
+        String named = environment.getOrDefault("KUBECONFIG", "");
+        return named.isEmpty() ? OF_UP : Path.of(named.split(File.pathSeparator, 2)[0]);
+    }
+}

@@ -1,0 +1,65 @@
+package io.davit.app.cli;
+
+import io.davit.app.client.Access;
+import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.runtime.api.KubernetesJson;
+import io.davit.operator.runtime.connection.Connections;
+import io.davit.pki.Credential;
+import io.davit.pki.Pem;
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.ConfigBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Base64;
+
+/** The client that operators have, for commands that ask what an operator would do. */
+public final class OperatorClient implements AutoCloseable {
+
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+    private final KubernetesClient client;
+    private final ApiClient api;
+
+    public OperatorClient(Access access) {
+        KubernetesJson json = new KubernetesJson();
+        this.client = Connections.to(config(access), json).build();
+        this.api = new ApiClient(client, json, PATIENCE);
+    }
+
+    private static Config config(Access access) {
+        ConfigBuilder config = new ConfigBuilder(Config.empty())
+                .withMasterUrl(access.server().toString())
+                .withTrustCerts(access.insecure());
+        if (!access.authorities().isEmpty()) {
+            config.withCaCertData(base64(Pem.certificates(access.authorities())));
+        }
+        if (!access.token().isEmpty()) {
+            config.withOauthToken(access.token());
+        }
+        Credential credential = access.credential();
+        if (credential != null) {
+            config.withClientCertData(base64(credential.certificatePem()))
+                    .withClientKeyData(base64(credential.keyPem()))
+                    .withClientKeyAlgo(credential.key().getAlgorithm());
+        }
+        return config.build();
+    }
+
+    private static String base64(String pem) {
+        return Base64.getEncoder().encodeToString(pem.getBytes(StandardCharsets.US_ASCII));
+    }
+
+    public KubernetesClient client() {
+        return client;
+    }
+
+    public ApiClient api() {
+        return api;
+    }
+
+    @Override
+    public void close() {
+        client.close();
+    }
+}

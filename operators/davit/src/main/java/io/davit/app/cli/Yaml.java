@@ -1,0 +1,19 @@
+package io.davit.app.cli;
+
+import io.davit.apiserver.negotiation.Encoding;
+import io.davit.apiserver.negotiation.Negotiated;
+import io.davit.apiserver.negotiation.Transform;
+import io.davit.apiserver.negotiation.Writing;
+import java.nio.charset.StandardCharsets;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Objects as {@code kubectl get -o yaml} prints them. */
+public final class Yaml {
+
+    private Yaml() {}
+
+    public static String of(ObjectNode object) {
+        return new String(
+                Writing.bytes(object, new Negotiated(Encoding.YAML, Transform.NONE, true)), StandardCharsets.UTF_8);
+    }
+}

@@ -1,0 +1,113 @@
+package io.davit.app.console;
+
+import io.davit.app.cli.KubeconfigOption;
+import io.davit.app.cli.Logging;
+import io.davit.app.cli.Problem;
+import io.davit.app.client.Access;
+import io.davit.app.client.Api;
+import io.davit.console.Console;
+import io.davit.console.LocalConsole;
+import java.io.PrintWriter;
+import java.time.Clock;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CountDownLatch;
+import java.util.function.Supplier;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** {@code davit console}: the web console for any cluster, and codes for that of {@code davit up}. */
+@Command(
+        name = "console",
+        description = "Serves the web console for the cluster of a kubeconfig on this machine, until Ctrl-C.",
+        mixinStandardHelpOptions = true,
+        synopsisSubcommandLabel = "[code]")
+public final class ConsoleCommand implements Callable<Integer> {
+
+    @Mixin
+    private KubeconfigOption kubeconfig = new KubeconfigOption();
+
+    @Option(names = "--port", paramLabel = "PORT", description = "The port; 0 picks a free one (default: 8001).")
+    private int port = 8001;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Override
+    public Integer call() throws InterruptedException {
+        if (port < 0 || port > 65535) {
+            throw new ParameterException(spec.commandLine(), "--port must be between 0 and 65535, not " + port);
+        }
+        Logging.verbosity(0);
+        Supplier<Access> access = access(kubeconfig);
+        requireAnswer(access.get());
+        try (LocalConsole console = start(access)) {
+            print("The console for " + access.get().server() + " is at " + console.url());
+            print("Sign in with the code " + console.newCode());
+            new CountDownLatch(1).await();
+        }
+        return ExitCode.OK;
+    }
+
+    @Command(
+            name = "code",
+            description = "Prints a code that signs one browser in to the console of davit up, as the kubeconfig's"
+                    + " user. It is valid for two minutes.",
+            mixinStandardHelpOptions = true)
+    void code(@Mixin KubeconfigOption own) {
+        Logging.verbosity(0);
+        try (Api api = new Api(access(own.isGiven() ? own : kubeconfig).get())) {
+            Api.Answer answer = api.post(Console.CODE_PATH);
+            if (!answer.ok()) {
+                throw new Problem(
+                        answer.code() == 401
+                                ? api.server() + " does not know the kubeconfig's user"
+                                : api.server() + " has no console: davit console serves one for it");
+            }
+            print(answer.body().path("code").asString());
+        }
+    }
+
+    private static Supplier<Access> access(KubeconfigOption option) {
+        return Access.renewing(option.file(System.getenv()), Clock.systemUTC());
+    }
+
+    private static void requireAnswer(Access access) {
+        try (Api api = new Api(access)) {
+            Api.Answer answer = api.get("/api");
+            if (!answer.ok()) {
+                throw new Problem(api.server() + " refuses the kubeconfig's user: " + answer.message());
+            }
+        }
+    }
+
+    private LocalConsole start(Supplier<Access> renewing) {
+        Access access = renewing.get();
+        boolean secure = access.server().getScheme().equals("https");
+        try {
+            return new LocalConsole(
+                    new LocalConsole.Cluster(
+                            access.server(),
+                            secure ? access.tls() : null,
+                            () -> renewing.get().token()),
+                    port,
+                    (topic, query, _) -> new ConsoleExplanations(renewing.get(), null).answer(topic, query),
+                    code -> print("A browser has signed in. The next code is " + code));
+        } catch (RuntimeException e) {
+            if (Problem.isPortInUse(e)) {
+                throw new Problem("port " + port + " is in use: choose another with --port", e);
+            }
+            throw e;
+        }
+    }
+
+    private void print(String line) {
+        PrintWriter out = spec.commandLine().getOut();
+        out.println(line);
+        out.flush();
+    }
+}

@@ -1,0 +1,163 @@
+package io.davit.app.console;
+
+import io.davit.admission.cluster.ClusterReader;
+import io.davit.admission.library.ReadyPolicies;
+import io.davit.admission.manifest.Manifest;
+import io.davit.admission.scan.Reports;
+import io.davit.admission.scan.Scan;
+import io.davit.admission.verdict.PolicyObjects;
+import io.davit.admission.verdict.PolicySet;
+import io.davit.apiserver.request.Query;
+import io.davit.apiserver.status.Statuses;
+import io.davit.app.cli.OperatorClient;
+import io.davit.app.cli.Problem;
+import io.davit.app.client.Access;
+import io.davit.app.client.Api;
+import io.davit.app.explain.SchedulerFile;
+import io.davit.app.policy.PolicyChoice;
+import io.davit.app.policy.PolicyScanCommand;
+import io.davit.controllers.diagnosis.Diagnosis;
+import io.davit.hpa.decision.Settings;
+import io.davit.hpa.explanation.Present;
+import io.davit.model.error.ApiException;
+import io.davit.model.error.Reason;
+import io.davit.model.json.Json;
+import io.davit.network.Connections;
+import io.davit.operator.runtime.api.Kind;
+import io.davit.operator.runtime.api.ObjectSource;
+import io.davit.scheduler.Scheduler;
+import io.davit.scheduler.configuration.SchedulerConfiguration;
+import io.davit.scheduler.explanation.Explanation;
+import io.fabric8.kubernetes.api.model.Event;
+import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * What {@code davit explain}, {@code hpa explain} and {@code policy scan} tell, for the console.
+ *
+ * @param schedulers their configuration; null for the usual one
+ */
+public record ConsoleExplanations(Access access, @Nullable Path schedulers) {
+
+    private static final Pattern NAME = Pattern.compile("[a-z0-9][-a-z0-9.]{0,252}");
+    private static final String POLICIES = "admissionregistration.k8s.io/v1";
+    private static final Reports.Limits FINDINGS = new Reports.Limits(500, 2000);
+
+    public JsonNode answer(String topic, Query query) {
+        try (Api api = new Api(access)) {
+            return topic.equals("policies")
+                    ? verdicts(api, query.flag("readyMade"))
+                    : Json.object()
+                            .put(
+                                    "text",
+                                    text(api, topic, query)
+                                            .orElseThrow(() -> new ApiException(
+                                                    Reason.NOT_FOUND, Json.quote(query.first("name")) + " not found")));
+        } catch (RuntimeException e) {
+            boolean foreseen = Problem.explainsItself(e)
+                    || e instanceof KubernetesClientException
+                    || e instanceof ClusterReader.Refused;
+            throw foreseen ? ApiException.badRequest(String.valueOf(e.getMessage())) : e;
+        }
+    }
+
+    private Optional<String> text(Api api, String topic, Query query) {
+        ObjectSource cluster = ObjectSource.of(api::download);
+        return switch (topic) {
+            case "pod" ->
+                Diagnosis.ofPod(
+                        withOwnEvents(api, query), api::download, name(query, "namespace"), name(query, "name"));
+            case "node" -> Diagnosis.ofNode(cluster, name(query, "name"));
+            case "claim" -> Diagnosis.ofClaim(withOwnEvents(api, query), name(query, "namespace"), name(query, "name"));
+            case "schedule" ->
+                Explanation.of(name(query, "namespace"), name(query, "name"), configuration(), api::download);
+            case "autoscaler" -> autoscaler(name(query, "namespace"), name(query, "name"));
+            case "connection" ->
+                Optional.of(Connections.read(cluster)
+                        .way(query.first("from"), query.first("to"), name(query, "namespace"), query.first("protocol"))
+                        .toString());
+            default -> throw Statuses.noSuchPath();
+        };
+    }
+
+    /** With the Events of one namespace alone: many users may list no others. */
+    private static ObjectSource withOwnEvents(Api api, Query query) {
+        Kind<Event> events = Kind.of(Event.class);
+        String own = events.path(name(query, "namespace"));
+        return ObjectSource.of(path -> api.download(path.equals(events.path(null)) ? own : path));
+    }
+
+    /** It becomes part of a path. */
+    private static String name(Query query, String parameter) {
+        String name = query.first(parameter);
+        if (!NAME.matcher(name).matches()) {
+            throw ApiException.badRequest(parameter + " must be a DNS name, not " + Json.quote(name));
+        }
+        return name;
+    }
+
+    private SchedulerConfiguration configuration() {
+        return schedulers == null ? SchedulerConfiguration.usual(Scheduler.DEFAULT) : SchedulerFile.read(schedulers);
+    }
+
+    private Optional<String> autoscaler(String namespace, String name) {
+        try (OperatorClient client = new OperatorClient(access)) {
+            return client.api()
+                    .get(Kind.of(HorizontalPodAutoscaler.class), namespace, name)
+                    .map(new Present(client.api(), Settings.USUAL, Instant.now())::explain);
+        }
+    }
+
+    private static JsonNode verdicts(Api api, boolean readyMade) {
+        ClusterReader cluster = (path, accept) -> PolicyScanCommand.body(api.get(path, accept));
+        PolicySet policies = readyMade
+                ? new PolicyChoice().compiled(ReadyPolicies.USUAL)
+                : new PolicySet(installed(cluster), List.of(), Clock.systemUTC());
+        Reports reports = new Reports(FINDINGS, Instant.now());
+        Scan.run(policies, cluster, reports);
+        long found = reports.tallies().entrySet().stream()
+                .filter(each -> each.getKey().status() != Reports.Status.pass)
+                .mapToLong(Map.Entry::getValue)
+                .sum();
+        ObjectNode answer = Json.object()
+                .put("leftOut", found - reports.listed().size())
+                .put("policies", policies.validating().size())
+                .put("objects", reports.objects());
+        reports.missed().values().forEach(answer.putArray("missed")::add);
+        ArrayNode findings = answer.putArray("findings");
+        reports.listed()
+                .forEach(each -> findings.addObject()
+                        .put("policy", each.policy())
+                        .put("status", each.status().name())
+                        .put("message", each.message())
+                        .set("object", each.object()));
+        return answer;
+    }
+
+    private static List<Manifest> installed(ClusterReader cluster) {
+        List<Manifest> all = new ArrayList<>();
+        addAll(cluster, "validatingadmissionpolicies", PolicyObjects.VALIDATING, all);
+        addAll(cluster, "validatingadmissionpolicybindings", PolicyObjects.VALIDATING + PolicyObjects.BINDING, all);
+        return all;
+    }
+
+    private static void addAll(ClusterReader cluster, String resource, String kind, List<Manifest> to) {
+        for (JsonNode item : cluster.get("/apis/" + POLICIES + "/" + resource, "application/json")
+                .path("items")) {
+            to.add(new Manifest(
+                    resource, 1, ((ObjectNode) item).put("apiVersion", POLICIES).put("kind", kind)));
+        }
+    }
+}

@@ -1,0 +1,135 @@
+package io.davit.app.credentials;
+
+import io.davit.app.cli.DefaultPaths;
+import io.davit.app.cli.Logging;
+import io.davit.pki.CertificateDirectory;
+import io.davit.pki.Credential;
+import io.davit.pki.HostNames;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.security.cert.X509Certificate;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code davit certs}: the certificates of a data directory. */
+@Command(
+        name = "certs",
+        description = "Shows and renews the certificates of a data directory.",
+        mixinStandardHelpOptions = true,
+        synopsisSubcommandLabel = "list|renew|etcd")
+public final class CertsCommand implements Runnable {
+
+    private static final String ROW = "%-23s %-28s %-21s %s";
+
+    /** The key of tokens has no certificate. */
+    private static final String ACCOUNTS = "sa";
+
+    @Spec
+    private CommandSpec spec;
+
+    @Override
+    public void run() {
+        throw new ParameterException(spec.commandLine(), "say what to do: list, renew or etcd");
+    }
+
+    @Command(name = "list", description = "Shows whose they are and until when.", mixinStandardHelpOptions = true)
+    void list(
+            @Option(names = "--data", paramLabel = "DIR", description = "As for davit up (default: .davit).") @Nullable
+                    Path data) {
+        CertificateDirectory certificates = open(data);
+        say(ROW.formatted("NAME", "OWNER", "VALID UNTIL", "LEFT"));
+        certificates.names().forEach(name -> say(row(name, certificates.certificate(name))));
+    }
+
+    @Command(
+            name = "renew",
+            description = "Makes new certificates for the same keys; the old ones stay valid until their end.",
+            footer = {
+                "",
+                "They are renewed by themselves 60 days before their end, the authority two years before, while a server runs and when it starts."
+            },
+            mixinStandardHelpOptions = true)
+    void renew(
+            @Parameters(
+                            arity = "0..*",
+                            paramLabel = "NAME",
+                            description =
+                                    "As davit certs list shows them (default: apiserver and admin), or sa for a new key"
+                                            + " that signs the tokens of service accounts.")
+                    @Nullable
+                    List<String> names,
+            @Option(names = "--data", paramLabel = "DIR", description = "As for davit up (default: .davit).") @Nullable
+                    Path data) {
+        List<String> wanted = names == null || names.isEmpty() ? List.of("apiserver", "admin") : names;
+        wanted.forEach(name -> require(name, CertificateDirectory.NAMES));
+        CertificateDirectory certificates = open(data);
+        wanted.forEach(name -> require(name, certificates.names()));
+        say(ROW.formatted("NAME", "OWNER", "VALID UNTIL", "LEFT"));
+        for (String name : wanted) {
+            if (name.equals(ACCOUNTS)) {
+                certificates.renewAccountKey();
+                say(ROW.formatted(name, "tokens of service accounts", "it is renewed again", ""));
+            } else {
+                say(row(name, certificates.renew(name)));
+            }
+        }
+        say("A server that runs takes them over within a minute, and writes the administrator's kubeconfig anew.");
+    }
+
+    private void require(String name, List<String> names) {
+        if (!name.equals(ACCOUNTS) && !names.contains(name)) {
+            throw new ParameterException(
+                    spec.commandLine().getSubcommands().get("renew"),
+                    "there is no certificate \"" + name + "\": it must be " + String.join(", ", names) + " or "
+                            + ACCOUNTS);
+        }
+    }
+
+    @Command(
+            name = "etcd",
+            description = "Makes certificates for an etcd of yours: for its servers, peers and clients, in the files of"
+                    + " kubeadm. Those that are there are renewed.",
+            mixinStandardHelpOptions = true)
+    void etcd(
+            @Option(
+                            names = "--host",
+                            paramLabel = "HOST",
+                            split = ",",
+                            description = "Names and addresses of its servers, beside this machine's.")
+                    @Nullable
+                    List<String> hosts,
+            @Option(names = "--data", paramLabel = "DIR", description = "As for davit up (default: .davit).") @Nullable
+                    Path data) {
+        CertificateDirectory certificates = open(data);
+        certificates.makeForEtcd(HostNames.ofThisMachine().and(HostNames.of(hosts == null ? List.of() : hosts)));
+        list(data);
+    }
+
+    private static CertificateDirectory open(@Nullable Path data) {
+        Logging.verbosity(0);
+        return CertificateDirectory.open((data == null ? DefaultPaths.DATA : data).resolve("pki"), Clock.systemUTC());
+    }
+
+    private static String row(String name, X509Certificate certificate) {
+        Instant end = certificate.getNotAfter().toInstant();
+        long days = Duration.between(Instant.now(), end).toDays();
+        return String.format(
+                Locale.ROOT, ROW, name, Credential.owner(certificate), end, days < 0 ? "ended" : days + " days");
+    }
+
+    private void say(String line) {
+        PrintWriter to = spec.commandLine().getOut();
+        to.println(line);
+        to.flush();
+    }
+}

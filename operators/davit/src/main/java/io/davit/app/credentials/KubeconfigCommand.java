@@ -1,0 +1,142 @@
+package io.davit.app.credentials;
+
+import io.davit.app.cli.DefaultPaths;
+import io.davit.app.cli.Logging;
+import io.davit.app.cli.Problem;
+import io.davit.app.client.Access;
+import io.davit.app.client.Api;
+import io.davit.pki.CertificateDirectory;
+import io.davit.pki.Credential;
+import io.davit.pki.Keyring;
+import io.davit.pki.Kubeconfig;
+import java.io.PrintWriter;
+import java.net.URI;
+import java.nio.file.Path;
+import java.security.cert.X509Certificate;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** {@code davit kubeconfig}: lets somebody in. */
+@Command(
+        name = "kubeconfig",
+        description = "Writes a kubeconfig for somebody else, with a client certificate of her own.",
+        footer = {
+            "",
+            "For example: davit kubeconfig --user jane --role edit --namespace shop",
+            "The certificate is valid for a year, and nobody can take it back: to end what it allows, delete the role's binding.",
+            "Only --role needs the server to run."
+        },
+        mixinStandardHelpOptions = true)
+public final class KubeconfigCommand implements Callable<Integer> {
+
+    @Option(names = "--user", paramLabel = "NAME", required = true, description = "Her user name.")
+    private String user = "";
+
+    @Option(names = "--group", paramLabel = "NAME", description = "A group that she is in; may be repeated.")
+    private List<String> groups = new ArrayList<>();
+
+    @Option(
+            names = "--role",
+            paramLabel = "NAME",
+            description = "Gives her a ClusterRole such as view, edit or admin, or a Role of the namespace.")
+    private @Nullable String role;
+
+    @Option(
+            names = {"-n", "--namespace"},
+            paramLabel = "NAMESPACE",
+            description = "Where the role holds (default: everywhere), and where kubectl looks (default: default).")
+    private @Nullable String namespace;
+
+    @Option(
+            names = {"-o", "--out"},
+            paramLabel = "FILE",
+            description = "The file to write (default: NAME.kubeconfig).")
+    private @Nullable Path out;
+
+    @Option(names = "--data", paramLabel = "DIR", description = "As for davit up (default: .davit).")
+    private Path data = DefaultPaths.DATA;
+
+    @Option(
+            names = "--kubeconfig",
+            paramLabel = "FILE",
+            description = "The administrator's kubeconfig (default: kubeconfig in the data directory).")
+    private @Nullable Path administrators;
+
+    @Option(
+            names = "--server",
+            paramLabel = "URL",
+            description = "How she reaches the server (default: as the administrator does).")
+    private @Nullable URI server;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Override
+    public Integer call() {
+        Logging.verbosity(0);
+        check();
+        CertificateDirectory certificates = CertificateDirectory.open(data.resolve("pki"), Clock.systemUTC());
+        Access access = Access.read(administrators == null ? data.resolve("kubeconfig") : administrators);
+        X509Certificate authority = authority(access, certificates);
+        if (role == null) {
+            write(access, authority, certificates);
+            return ExitCode.OK;
+        }
+        try (Api api = new Api(access)) {
+            RoleGrant grant = RoleGrant.find(api, role, namespace);
+            write(access, authority, certificates);
+            grant.giveTo(api, user);
+            say(user + " " + grant.told());
+        }
+        return ExitCode.OK;
+    }
+
+    private void check() {
+        if (user.isBlank() || groups.stream().anyMatch(String::isBlank)) {
+            throw new ParameterException(spec.commandLine(), "--user and --group need a name");
+        }
+        if (server != null && (!"https".equals(server.getScheme()) || server.getHost() == null)) {
+            throw new ParameterException(
+                    spec.commandLine(), "--server must be a URL such as https://192.0.2.7:6443, not " + server);
+        }
+        if (user.equals(Keyring.ADMINISTRATOR)) {
+            throw new ParameterException(
+                    spec.commandLine(), "the administrator has a kubeconfig: it is in the data directory");
+        }
+    }
+
+    /** The server's, which is another when the kubeconfig is not of this data directory. */
+    private X509Certificate authority(Access access, CertificateDirectory certificates) {
+        X509Certificate authority = certificates.certificate("ca");
+        if (access.authorities().stream().noneMatch(each -> each.getPublicKey().equals(authority.getPublicKey()))) {
+            throw new Problem("the administrator's kubeconfig is for another server than " + data
+                    + " is: name the right one with --kubeconfig, or the data directory with --data");
+        }
+        return authority;
+    }
+
+    private void write(Access access, X509Certificate authority, CertificateDirectory certificates) {
+        Path file = out == null ? Path.of(user.replaceAll("[^A-Za-z0-9._@-]", "-") + ".kubeconfig") : out;
+        Credential credential = certificates.issue(user, groups);
+        URI reached = server == null ? access.server() : server;
+        new Kubeconfig(reached, authority, credential, namespace == null ? "default" : namespace).writeTo(file);
+        say("Wrote " + file + " for " + user + ", valid until "
+                + credential.certificate().getNotAfter().toInstant());
+        say(Kubeconfig.export(file.toAbsolutePath().normalize()));
+    }
+
+    private void say(String line) {
+        PrintWriter to = spec.commandLine().getOut();
+        to.println(line);
+        to.flush();
+    }
+}

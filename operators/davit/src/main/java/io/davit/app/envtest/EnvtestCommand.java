@@ -1,0 +1,166 @@
+package io.davit.app.envtest;
+
+import io.davit.apiserver.discovery.ServerVersion;
+import io.davit.apiserver.files.DataDirectory;
+import io.davit.app.cli.Logging;
+import io.davit.app.cli.Problem;
+import io.davit.app.cluster.Programs;
+import io.davit.app.jvm.ThisJvm;
+import io.davit.app.jvm.WarmStart;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code davit envtest}: lets tests that start kube-apiserver and etcd start Davit. */
+@Command(
+        name = "envtest",
+        description = "Writes kube-apiserver, etcd and kubectl for the envtest of controller-runtime and fabric8's"
+                + " kube-api-test, and prints the variables that name them.",
+        footer = {"", "For example: eval \"$(davit envtest bin/envtest)\" && go test ./..."},
+        mixinStandardHelpOptions = true)
+public final class EnvtestCommand implements Callable<Integer> {
+
+    /** Most suites are over before the optimizing compiler pays. */
+    private static final String QUICK = "-XX:TieredStopAtLevel=1";
+
+    /** The code of a start runs only once for each test. */
+    private static final List<String> EAGER = List.of(
+            "-XX:Tier3InvocationThreshold=30",
+            "-XX:Tier3MinInvocationThreshold=15",
+            "-XX:Tier3CompileThreshold=300",
+            "-XX:Tier0InvokeNotifyFreqLog=4");
+
+    private static final int IDLE_MINUTES = 30;
+
+    @Parameters(paramLabel = "DIR", description = "Where they go; it is made if it is missing.")
+    private Path directory = Path.of("");
+
+    @Option(names = "--kubectl", paramLabel = "FILE", description = "The real kubectl (default: the one on the PATH).")
+    private @Nullable Path kubectl;
+
+    @Option(
+            names = "--no-daemon",
+            description =
+                    "Has each test start a JVM, which takes several times as long. By default one JVM in the background"
+                            + " runs the servers of all tests, and ends after " + IDLE_MINUTES
+                            + " minutes without one.")
+    private boolean noDaemon;
+
+    @Option(names = "--serve", hidden = true, description = "Is that JVM.")
+    private boolean serve;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        Path place = directory.toAbsolutePath().normalize();
+        if (serve) {
+            serve(place);
+            return ExitCode.OK;
+        }
+        try {
+            new Binaries(apiServer(), etcd(), kubectl(), ServerVersion.GIT_VERSION.substring(1)).writeTo(place);
+        } catch (FileAlreadyExistsException e) {
+            throw new Problem(e.getFile() + " is there already, and is not Davit's: choose another directory", e);
+        } catch (IOException e) {
+            throw new Problem("cannot write into " + directory + ": " + DataDirectory.describe(e), e);
+        }
+        PrintWriter out = spec.commandLine().getOut();
+        String quoted = "'" + place.toString().replace("'", "'\\''") + "'";
+        out.println("export KUBEBUILDER_ASSETS=" + quoted);
+        out.println("export KUBE_API_TEST_DIR=" + quoted);
+        out.flush();
+        if (noDaemon) {
+            new Daemon(place).dismiss();
+        } else {
+            say(startDaemon(place));
+        }
+        return ExitCode.OK;
+    }
+
+    /** Returns what to tell of it. The scripts work without one. */
+    private static String startDaemon(Path place) throws InterruptedException {
+        if (Programs.find("bash").isEmpty()) {
+            return "there is no bash on the PATH, so each test starts a JVM";
+        }
+        List<String> command = ThisJvm.runningDavit();
+        command.addAll(command.indexOf("-cp"), EAGER);
+        command.addAll(List.of("envtest", place.toString(), "--serve"));
+        try {
+            long process = new Daemon(place).start(command, command + " " + ThisJvm.built());
+            return "process %d runs the servers of tests, and ends after %d minutes without one"
+                    .formatted(process, IDLE_MINUTES);
+        } catch (IOException e) {
+            return "each test starts a JVM, since none runs in the background: " + e.getMessage();
+        }
+    }
+
+    private void say(String line) {
+        PrintWriter err = spec.commandLine().getErr();
+        err.println("davit envtest: " + line);
+        err.flush();
+    }
+
+    private static void serve(Path place) throws IOException, InterruptedException {
+        Logging.verbosity(0);
+        WarmStart.rehearse();
+        WarmServer server = warmServer(place);
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(server), "stop"));
+        server.serve(Duration.ofMinutes(IDLE_MINUTES));
+    }
+
+    static WarmServer warmServer(Path place) throws IOException {
+        WarmServer.Program etcd = (flags, _, _) -> EtcdStandIn.start(flags.toArray(String[]::new));
+        return new WarmServer(
+                place, Map.of("kube-apiserver", KubeApiServerCommand::start, "etcd", etcd), Problem::describe);
+    }
+
+    private static void stop(WarmServer server) {
+        try {
+            server.close();
+        } catch (IOException e) {
+            // the scripts remove what is left when nobody answers
+        }
+    }
+
+    private static List<String> apiServer() {
+        List<String> command = ThisJvm.runningDavit();
+        command.add(1, QUICK);
+        command.add("kube-apiserver");
+        return command;
+    }
+
+    private static List<String> etcd() {
+        List<String> command = ThisJvm.plainlyRunning(EtcdStandIn.class);
+        command.addAll(1, List.of(QUICK, "-XX:+UseSerialGC", "-Xmx32m", "-XX:-UsePerfData"));
+        return command;
+    }
+
+    private @Nullable Path kubectl() throws IOException {
+        if (kubectl != null && (!Files.isExecutable(kubectl) || Files.isDirectory(kubectl))) {
+            throw new Problem("--kubectl: " + kubectl + " is no program that can be run");
+        }
+        Path found = kubectl == null ? Programs.find("kubectl").orElse(null) : kubectl;
+        if (found != null && Binaries.isOurs(found)) {
+            throw new Problem(found + " was written by davit envtest: name the real one with --kubectl");
+        }
+        if (found == null) {
+            say("there is no kubectl on the PATH. Go's envtest starts without it, fabric8's does not");
+        }
+        return found == null ? null : found.toAbsolutePath();
+    }
+}

@@ -1,0 +1,170 @@
+package io.davit.app.envtest;
+
+import io.davit.apiserver.DavitServer;
+import io.davit.apiserver.DavitServerOptions;
+import io.davit.apiserver.files.SavedText;
+import io.davit.app.cli.Logging;
+import io.davit.app.cli.Problem;
+import io.davit.app.server.Launch;
+import io.davit.app.server.Reach;
+import io.davit.app.up.flags.AccessOptions;
+import io.davit.app.up.flags.AdmissionFlags;
+import io.davit.app.up.flags.AuditFlags;
+import io.davit.app.up.flags.FlowFlags;
+import io.davit.pki.Credential;
+import io.davit.pki.Keyring;
+import io.davit.pki.Pem;
+import io.davit.storage.Store;
+import io.davit.storage.compaction.CompactionSchedule;
+import io.davit.storage.memory.MemoryStore;
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.cert.X509Certificate;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CountDownLatch;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+import picocli.CommandLine.Unmatched;
+
+/** What the {@code kube-apiserver} of {@code davit envtest} runs: the API layer alone, in memory, with kube-apiserver's flags. */
+@Command(name = "kube-apiserver", hidden = true, mixinStandardHelpOptions = true)
+public final class KubeApiServerCommand implements Callable<Integer> {
+
+    /** Flags that envtest always gives, and that change nothing for a test here. */
+    private static final Set<String> NEEDLESS = Set.of(
+            "--etcd-servers",
+            "--allow-privileged",
+            "--insecure-port",
+            "--service-cluster-ip-range",
+            "--service-account-issuer",
+            "--service-account-key-file",
+            "--service-account-signing-key-file");
+
+    @Option(names = "--secure-port")
+    private int port = 6443;
+
+    @Option(names = "--cert-dir")
+    private Path certificates = Path.of("");
+
+    @Option(names = "--tls-cert-file")
+    private @Nullable Path certificate;
+
+    @Option(names = "--tls-private-key-file")
+    private @Nullable Path key;
+
+    @Option(names = "--client-ca-file")
+    private @Nullable Path clientAuthorities;
+
+    @Mixin
+    private AccessOptions access = new AccessOptions();
+
+    @Mixin
+    private AdmissionFlags admission = new AdmissionFlags();
+
+    @Mixin
+    private AuditFlags audit = new AuditFlags();
+
+    @Mixin
+    private FlowFlags flow = new FlowFlags();
+
+    @Unmatched
+    private List<String> others = new ArrayList<>();
+
+    @Spec
+    private CommandSpec spec;
+
+    @Override
+    public Integer call() throws InterruptedException {
+        Logging.verbosity(0);
+        Runnable stop = start();
+        Runtime.getRuntime().addShutdownHook(new Thread(stop, "stop"));
+        new CountDownLatch(1).await();
+        return ExitCode.OK;
+    }
+
+    /** Starts one for another process, whose working directory and stderr these are. */
+    static AutoCloseable start(List<String> flags, Path workingDirectory, PrintWriter err) {
+        KubeApiServerCommand command = new KubeApiServerCommand();
+        try {
+            new CommandLine(command)
+                    .setErr(err)
+                    .registerConverter(Path.class, workingDirectory::resolve)
+                    .parseArgs(flags.toArray(String[]::new));
+        } catch (ParameterException e) {
+            throw new Problem(String.valueOf(e.getMessage()), e);
+        }
+        return command.start()::run;
+    }
+
+    /** Returns what stops it. */
+    private Runnable start() {
+        nameIgnoredFlags();
+        Store store = MemoryStore.create();
+        Keyring keyring = Keyring.inMemory(Launch.hosts(Reach.THIS_MACHINE), Clock.systemUTC());
+        DavitServerOptions options = DavitServerOptions.of(store, keyring)
+                .withAddress(access.bindAddress())
+                .withPort(port)
+                .withServing(serving())
+                .withClientAuthorities(clientAuthorities())
+                .withObjectsAsOnEtcd()
+                .withServiceAccounts()
+                .withAudit(audit.read());
+        DavitServer server = DavitServer.start(admission
+                .settings()
+                .apply(access.settings().apply(flow.settings().apply(options))));
+        CompactionSchedule compaction = CompactionSchedule.start(store, CompactionSchedule.DEFAULT_KEEP);
+        return () -> {
+            server.close();
+            compaction.close();
+            store.close();
+        };
+    }
+
+    private void nameIgnoredFlags() {
+        PrintWriter err = spec.commandLine().getErr();
+        others.stream()
+                .filter(word -> word.startsWith("-"))
+                .map(flag -> flag.split("=", 2)[0])
+                .filter(flag -> !NEEDLESS.contains(flag))
+                .distinct()
+                .forEach(flag -> err.println("kube-apiserver: Davit has no " + flag + ", and goes on without it"));
+        err.flush();
+    }
+
+    private Credential serving() {
+        Path shown = certificate == null ? certificates.resolve("apiserver.crt") : certificate;
+        Path itsKey = key == null ? certificates.resolve("apiserver.key") : key;
+        try {
+            return Credential.fromPem(pem("the server's certificate", shown), pem("the server's key", itsKey));
+        } catch (GeneralSecurityException e) {
+            throw new Problem("cannot serve with " + shown + " and " + itsKey + ": " + e.getMessage(), e);
+        }
+    }
+
+    private List<X509Certificate> clientAuthorities() {
+        try {
+            return clientAuthorities == null
+                    ? List.of()
+                    : Pem.certificates(pem("the file of --client-ca-file", clientAuthorities));
+        } catch (GeneralSecurityException e) {
+            throw new Problem("the file of --client-ca-file " + clientAuthorities + " holds no certificate in PEM", e);
+        }
+    }
+
+    private static byte[] pem(String name, Path file) {
+        return SavedText.read(name, file).getBytes(StandardCharsets.US_ASCII);
+    }
+}

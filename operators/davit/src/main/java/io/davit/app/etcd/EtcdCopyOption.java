@@ -1,0 +1,76 @@
+package io.davit.app.etcd;
+
+import io.davit.app.cli.Problem;
+import io.davit.etcd.copy.RecoveryPoint;
+import io.davit.etcd.copy.RecoveryPoints;
+import io.davit.etcd.copy.RecoveryTarget;
+import io.davit.etcd.copy.Series;
+import io.davit.etcd.copy.SnapshotFacts;
+import io.davit.repository.Repository;
+import io.davit.repository.error.RepositoryException;
+import io.davit.repository.run.Run;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Parameters;
+
+/** Which snapshot of etcd a command takes. */
+final class EtcdCopyOption {
+
+    @Parameters(
+            index = "0",
+            arity = "0..1",
+            paramLabel = "SCHEDULE",
+            description = "The name of the EtcdSnapshotSchedule, or NAMESPACE/NAME; for an EtcdSnapshot without one"
+                    + " NAMESPACE/snapshot/NAME (default: the only one).")
+    private @Nullable String schedule;
+
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            paramLabel = "SNAPSHOT",
+            description = "The name of the EtcdSnapshot (default: the newest verified one).")
+    private @Nullable String snapshot;
+
+    /** All that a repository has, newest first. */
+    static List<Run> all(Repository repository) {
+        return repository.runsWithUntested().stream()
+                .filter(SnapshotFacts::isSnapshot)
+                .toList();
+    }
+
+    /** As users say it. */
+    static String schedule(Run run) {
+        return Series.shown(run.id().series());
+    }
+
+    /** Returns the state to restore: up to a revision or a time, or else the latest. */
+    RecoveryPoint find(Repository repository, @Nullable Long revision, @Nullable Instant time) throws IOException {
+        return new RecoveryPoints(repository, series(repository))
+                .find(new RecoveryTarget(snapshot, revision, time), Instant.now());
+    }
+
+    private String series(Repository repository) {
+        List<Run> runs = all(repository);
+        Set<String> names = runs.stream().map(EtcdCopyOption::schedule).collect(Collectors.toCollection(TreeSet::new));
+        if (schedule == null && names.size() > 1) {
+            throw new Problem("there are snapshots of several schedules: name one of " + String.join(", ", names));
+        }
+        String wanted = schedule == null || schedule.contains("/") ? schedule : "default/" + schedule;
+        return runs.stream()
+                .filter(run -> wanted == null || schedule(run).equals(wanted))
+                .findFirst()
+                .map(run -> run.id().series())
+                .orElseThrow(() -> new Problem("there are no snapshots of %s here: %s"
+                        .formatted(
+                                wanted == null ? "etcd" : wanted,
+                                repository.problems().stream()
+                                        .findFirst()
+                                        .map(RepositoryException::getMessage)
+                                        .orElse("see davit etcd list"))));
+    }
+}

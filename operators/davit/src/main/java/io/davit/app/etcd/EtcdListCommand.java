@@ -1,0 +1,75 @@
+package io.davit.app.etcd;
+
+import io.davit.app.backup.RepositoryOption;
+import io.davit.app.cli.Logging;
+import io.davit.app.cli.TextTable;
+import io.davit.etcd.copy.RecoveryPoints;
+import io.davit.etcd.copy.SnapshotFacts;
+import io.davit.repository.Repository;
+import io.davit.repository.run.Run;
+import java.io.PrintWriter;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
+/** {@code davit etcd list}: which states of etcd can be restored. */
+@Command(
+        name = "list",
+        description = "Shows the snapshots, newest first, and the revisions and times that can be restored from each.",
+        mixinStandardHelpOptions = true)
+final class EtcdListCommand implements Runnable {
+
+    @Mixin
+    private RepositoryOption location = new RepositoryOption();
+
+    @Spec
+    private CommandSpec spec;
+
+    @Override
+    public void run() {
+        Logging.verbosity(0);
+        PrintWriter out = spec.commandLine().getOut();
+        try (Repository repository = location.open()) {
+            List<Run> runs = EtcdCopyOption.all(repository);
+            List<List<String>> rows = new ArrayList<>(List.of(
+                    List.of("SCHEDULE", "SNAPSHOT", "TAKEN", "REVISION", "UP TO", "EARLIEST", "LATEST", "VERIFIED")));
+            Map<String, RecoveryPoints> points = new HashMap<>();
+            List<String> warnings = new ArrayList<>();
+            for (Run run : runs) {
+                long revision = SnapshotFacts.of(run).revision();
+                RecoveryPoints.Range range = points.computeIfAbsent(
+                                run.id().series(), series -> new RecoveryPoints(repository, series))
+                        .range(run);
+                range.damage()
+                        .ifPresent(damage -> warnings.add("Warning: %s %s: %s"
+                                .formatted(
+                                        EtcdCopyOption.schedule(run), run.id().name(), damage)));
+                rows.add(List.of(
+                        EtcdCopyOption.schedule(run),
+                        run.id().name(),
+                        run.started().truncatedTo(ChronoUnit.SECONDS).toString(),
+                        Long.toString(revision),
+                        Long.toString(range.revision()),
+                        roundedUp(run.started()),
+                        roundedUp(range.time()),
+                        run.isVerified() ? "yes" : "no"));
+            }
+            out.print(TextTable.aligned(rows));
+            out.flush();
+            warnings.forEach(spec.commandLine().getErr()::println);
+            spec.commandLine().getErr().flush();
+        }
+    }
+
+    /** As a value of --to-time, it includes what happened at the time. */
+    private static String roundedUp(Instant time) {
+        return time.plusNanos(999_999_999).truncatedTo(ChronoUnit.SECONDS).toString();
+    }
+}

@@ -1,0 +1,183 @@
+package io.davit.app.etcd;
+
+import io.davit.apiserver.files.DataDirectory;
+import io.davit.app.backup.RepositoryOption;
+import io.davit.app.cli.Logging;
+import io.davit.app.cli.Problem;
+import io.davit.etcd.copy.RecoveryPoint;
+import io.davit.etcd.copy.SnapshotCopies;
+import io.davit.etcd.copy.SnapshotFacts;
+import io.davit.etcd.copy.StoreCopies;
+import io.davit.etcd.datadir.InitialCluster;
+import io.davit.etcd.datadir.RestoredMember;
+import io.davit.repository.Repository;
+import io.davit.repository.run.Run;
+import io.davit.repository.run.RunReader;
+import io.davit.storage.Archive;
+import io.davit.storage.embedded.EmbeddedStore;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** {@code davit etcd restore}: writes the data directory that a member of a new cluster starts from. */
+@Command(
+        name = "restore",
+        description = "Writes the data directory of a member, with everything until the last change that was kept.",
+        footer = {
+            "",
+            "For example: davit etcd restore --data-dir /var/lib/etcd",
+            "On each member of a larger cluster, with its own name:",
+            "             davit etcd restore --data-dir /var/lib/etcd --name m1 \\",
+            "               --initial-cluster m1=https://10.0.0.1:2380,m2=https://10.0.0.2:2380,m3=https://10.0.0.3:2380"
+        },
+        mixinStandardHelpOptions = true)
+final class EtcdRestoreCommand implements Runnable {
+
+    @Mixin
+    private EtcdCopyOption copy = new EtcdCopyOption();
+
+    @Mixin
+    private RepositoryOption location = new RepositoryOption();
+
+    @Option(
+            names = "--data-dir",
+            paramLabel = "DIR",
+            required = true,
+            description = "As etcd's own: a directory without a folder named member; for a snapshot of davit up as its"
+                    + " own --data.")
+    private Path directory = Path.of(".");
+
+    @Option(names = "--name", paramLabel = "NAME", description = "As etcd's own (default: ${DEFAULT-VALUE}).")
+    private String name = "default";
+
+    @Option(
+            names = "--initial-cluster",
+            paramLabel = "NAME=URL,…",
+            description = "As etcd's own: all members with their peer URLs (default: this one alone, on"
+                    + " http://localhost:2380).")
+    private @Nullable String members;
+
+    @Option(
+            names = "--initial-cluster-token",
+            paramLabel = "TEXT",
+            description = "As etcd's own; the same for each member (default: made from the snapshot).")
+    private @Nullable String token;
+
+    @Option(
+            names = "--to-revision",
+            paramLabel = "NUMBER",
+            description = "Leaves out what was changed after this revision of etcd.")
+    private @Nullable Long until;
+
+    @Option(
+            names = "--to-time",
+            paramLabel = "TIME",
+            description = "Omits the changes that were made after this time, such as 2026-03-01T12:00:00Z.")
+    private @Nullable String time;
+
+    @Option(
+            names = "--bump-revision",
+            paramLabel = "NUMBER",
+            description = "By how much the revision is raised, so that no client sees one again that it has seen"
+                    + " (default: ${DEFAULT-VALUE}).")
+    private long raise = RestoredMember.USUAL_RAISE;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Override
+    public void run() {
+        Logging.verbosity(0);
+        if (raise < 1) {
+            throw new ParameterException(
+                    spec.commandLine(), "--bump-revision must be 1 or more: revisions must never be seen again");
+        }
+        Instant instant = instant();
+        try (Repository repository = location.open()) {
+            RecoveryPoint point = copy.find(repository, until, instant);
+            Run run = point.run();
+            if (SnapshotFacts.of(run).isOfStore()) {
+                restoreStore(repository, run);
+                return;
+            }
+            InitialCluster cluster = InitialCluster.of(
+                    members == null ? name + "=http://localhost:2380" : members,
+                    token == null ? "restored-" + run.id() : token);
+            SnapshotCopies.Restored restored = new SnapshotCopies(
+                            repository, directory.toAbsolutePath(), InstantSource.system())
+                    .restore(run, Optional.of(point.revision()), cluster, name, raise, directory);
+            PrintWriter out = spec.commandLine().getOut();
+            out.printf(
+                    "Restored revision %d from %s %s into %s%n",
+                    restored.revision(), EtcdCopyOption.schedule(run), run.id().name(), directory);
+            out.printf("The cluster goes on from revision %d%n", restored.continued());
+            if (cluster.peers().size() > 1) {
+                out.printf(
+                        "Restore each other member from the same: %s %s --to-revision %d%n",
+                        EtcdCopyOption.schedule(run), run.id().name(), restored.revision());
+            }
+            out.flush();
+        } catch (IOException e) {
+            throw new Problem("cannot write to " + directory + ": " + e.getMessage(), e);
+        }
+    }
+
+    private @Nullable Instant instant() {
+        if (time != null && until != null) {
+            throw new ParameterException(spec.commandLine(), "use --to-revision or --to-time, not both");
+        }
+        try {
+            return time == null ? null : OffsetDateTime.parse(time).toInstant();
+        } catch (DateTimeParseException e) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "--to-time must be a time with its zone, such as 2026-03-01T12:00:00Z, not '%s'".formatted(time),
+                    e);
+        }
+    }
+
+    /** What davit up keeps its objects in goes back there. */
+    private void restoreStore(Repository repository, Run run) throws IOException {
+        if ((until != null && until != SnapshotFacts.of(run).revision()) || members != null) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "%s is no snapshot of etcd, but of davit up: leave out --to-revision and --initial-cluster"
+                            .formatted(run.id().name()));
+        }
+        try (DataDirectory data = DataDirectory.open(directory, "--data-dir")) {
+            Path saved = Files.createTempDirectory(directory, "snapshot-");
+            try (RunReader reader = repository.read(run.id());
+                    InputStream content = StoreCopies.open(reader)) {
+                Archive.read(content, saved);
+                EmbeddedStore.Restored restored = EmbeddedStore.restore(saved, data.store());
+                PrintWriter out = spec.commandLine().getOut();
+                out.printf(
+                        "Restored revision %d from %s %s into %s%n",
+                        restored.revision(),
+                        EtcdCopyOption.schedule(run),
+                        run.id().name(),
+                        directory);
+                if (restored.replaced() != null) {
+                    out.println("What was there before is kept in " + restored.replaced());
+                }
+                out.flush();
+            } finally {
+                Archive.delete(saved);
+            }
+        }
+    }
+}

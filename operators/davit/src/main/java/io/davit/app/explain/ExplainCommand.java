@@ -1,0 +1,185 @@
+package io.davit.app.explain;
+
+import io.davit.app.cli.KubeconfigOption;
+import io.davit.app.cli.Logging;
+import io.davit.app.cli.NamespaceOption;
+import io.davit.app.cli.Problem;
+import io.davit.app.client.Access;
+import io.davit.app.client.Api;
+import io.davit.controllers.diagnosis.Diagnosis;
+import io.davit.network.Connections;
+import io.davit.network.Way;
+import io.davit.network.service.RuleFormat;
+import io.davit.operator.runtime.api.ObjectSource;
+import io.davit.scheduler.Scheduler;
+import io.davit.scheduler.configuration.SchedulerConfiguration;
+import io.davit.scheduler.explanation.Explanation;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code davit explain}: why something is as it is. */
+@Command(
+        name = "explain",
+        description = "Explains decisions of the control plane.",
+        mixinStandardHelpOptions = true,
+        synopsisSubcommandLabel = "(pod | node | claim | schedule | connection)")
+public final class ExplainCommand implements Runnable {
+
+    @Spec
+    private CommandSpec spec;
+
+    @Override
+    public void run() {
+        throw new ParameterException(
+                spec.commandLine(), "say what to explain: pod, node, claim, schedule or connection");
+    }
+
+    @Command(
+            name = "pod",
+            description = "Shows why a pod does not start, or ends again and again.",
+            mixinStandardHelpOptions = true)
+    void pod(
+            @Parameters(paramLabel = "POD", description = "The pod's name.") String name,
+            @Mixin NamespaceOption namespace,
+            @Mixin KubeconfigOption kubeconfig) {
+        diagnose("pod", name, namespace, kubeconfig, Diagnosis::ofPod);
+    }
+
+    @Command(
+            name = "node",
+            description = "Shows why a node is not ready, or takes no pods.",
+            mixinStandardHelpOptions = true)
+    void node(
+            @Parameters(paramLabel = "NODE", description = "The node's name.") String name,
+            @Mixin KubeconfigOption kubeconfig) {
+        diagnose(
+                "node",
+                name,
+                new NamespaceOption(),
+                kubeconfig,
+                (cluster, _, _, node) -> Diagnosis.ofNode(cluster, node));
+    }
+
+    @Command(
+            name = "claim",
+            description = "Shows why a PersistentVolumeClaim has no volume.",
+            mixinStandardHelpOptions = true)
+    void claim(
+            @Parameters(paramLabel = "CLAIM", description = "The claim's name.") String name,
+            @Mixin NamespaceOption namespace,
+            @Mixin KubeconfigOption kubeconfig) {
+        diagnose(
+                "claim",
+                name,
+                namespace,
+                kubeconfig,
+                (cluster, _, where, claim) -> Diagnosis.ofClaim(cluster, where, claim));
+    }
+
+    private interface Doctor {
+        Optional<String> ask(ObjectSource cluster, ObjectSource.Server server, String namespace, String name);
+    }
+
+    private void diagnose(
+            String kind, String name, NamespaceOption namespace, KubeconfigOption kubeconfig, Doctor doctor) {
+        Logging.verbosity(0);
+        Access access = kubeconfig.access();
+        String where = namespace.or(access);
+        PrintWriter out = spec.commandLine().getOut();
+        try (Api api = new Api(access)) {
+            out.print(doctor.ask(ObjectSource.of(api::download), api::download, where, name)
+                    .orElseThrow(() -> new Problem("there is no %s \"%s\"%s"
+                            .formatted(kind, name, kind.equals("node") ? "" : " in the namespace " + where))));
+            out.flush();
+        }
+    }
+
+    @Command(
+            name = "schedule",
+            description = "Shows for a pod what each node lacks, and how well the others fit. Nothing is changed.",
+            footer = {"", "For example: davit explain schedule web-0 -n shop"},
+            mixinStandardHelpOptions = true)
+    void schedule(
+            @Parameters(paramLabel = "POD", description = "The pod's name; it may have a node already.") String name,
+            @Mixin NamespaceOption namespace,
+            @Mixin KubeconfigOption kubeconfig,
+            @Option(
+                            names = "--scheduler-config",
+                            paramLabel = "FILE",
+                            description = "How its schedulers are configured, as for davit up.")
+                    @Nullable
+                    Path configuration) {
+        Logging.verbosity(0);
+        SchedulerConfiguration schedulers = configuration == null
+                ? SchedulerConfiguration.usual(Scheduler.DEFAULT)
+                : SchedulerFile.read(configuration);
+        Access access = kubeconfig.access();
+        String where = namespace.or(access);
+        PrintWriter out = spec.commandLine().getOut();
+        try (Api api = new Api(access)) {
+            out.print(Explanation.of(where, name, schedulers, api::download)
+                    .orElseThrow(() -> new Problem(
+                            "there is no pod \"%s\" in the namespace %s: name another with -n, or see kubectl get pods -A"
+                                    .formatted(name, where))));
+            out.flush();
+        }
+    }
+
+    @Command(
+            name = "connection",
+            description =
+                    "Shows whether something reaches something else, step by step, and what ends the way. Nothing is sent.",
+            footer = {
+                "",
+                "For example: davit explain connection web-0 db:5432 -n shop",
+                "             davit explain connection internet https://shop.example/cart"
+            },
+            mixinStandardHelpOptions = true)
+    void connection(
+            @Parameters(
+                            index = "0",
+                            paramLabel = "FROM",
+                            description = "A pod (web-0, shop/web-0), a node, an IP address, or internet.")
+                    String from,
+            @Parameters(
+                            index = "1",
+                            paramLabel = "TO:PORT",
+                            description = "A Service's name as the client would use it, a pod (pod/web-0, shop/web-0),"
+                                    + " an IP address, or a URL.")
+                    String to,
+            @Mixin NamespaceOption namespace,
+            @Option(names = "--protocol", paramLabel = "NAME", description = "TCP, UDP or SCTP (default: TCP).")
+                    @Nullable
+                    String protocol,
+            @Option(
+                            names = "--rules",
+                            paramLabel = "MODE",
+                            description =
+                                    "Also shows what the client's node has for the Service, if kube-proxy's mode is"
+                                            + " this: nftables, iptables or ipvs.")
+                    @Nullable
+                    RuleFormat rules,
+            @Mixin KubeconfigOption kubeconfig) {
+        Logging.verbosity(0);
+        Access access = kubeconfig.access();
+        PrintWriter out = spec.commandLine().getOut();
+        try (Api api = new Api(access)) {
+            Connections connections = Connections.read(ObjectSource.of(api::download));
+            Way way = connections.way(from, to, namespace.or(access), protocol == null ? "TCP" : protocol);
+            out.print(way);
+            if (rules != null) {
+                out.print(connections.rules(way, rules));
+            }
+            out.flush();
+        }
+    }
+}

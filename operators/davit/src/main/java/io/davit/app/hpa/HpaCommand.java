@@ -1,0 +1,148 @@
+package io.davit.app.hpa;
+
+import io.davit.app.cli.KubeconfigOption;
+import io.davit.app.cli.Logging;
+import io.davit.app.cli.NamespaceOption;
+import io.davit.app.cli.OperatorClient;
+import io.davit.app.cli.Problem;
+import io.davit.app.client.Access;
+import io.davit.app.client.Api;
+import io.davit.hpa.decision.Settings;
+import io.davit.hpa.explanation.Present;
+import io.davit.hpa.replay.Comparison;
+import io.davit.hpa.replay.Replay;
+import io.davit.hpa.replay.ReplayException;
+import io.davit.hpa.replay.SpecChange;
+import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.runtime.api.Kind;
+import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.io.PrintWriter;
+import java.time.Instant;
+import java.util.List;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code davit hpa}: why an autoscaler decides as it does, and what it would do with another spec. */
+@Command(
+        name = "hpa",
+        description = "Explains what HorizontalPodAutoscalers decide, and tries changes of them.",
+        mixinStandardHelpOptions = true,
+        synopsisSubcommandLabel = "(explain | replay)")
+public final class HpaCommand implements Runnable {
+
+    @Spec
+    private CommandSpec spec;
+
+    /** Which autoscaler is meant. */
+    static final class Named {
+
+        @Parameters(paramLabel = "NAME", description = "The HorizontalPodAutoscaler's name.")
+        private String name = "";
+
+        @Mixin
+        private NamespaceOption namespace = new NamespaceOption();
+
+        @Mixin
+        private KubeconfigOption kubeconfig = new KubeconfigOption();
+    }
+
+    @Override
+    public void run() {
+        throw new ParameterException(spec.commandLine(), "say what to do: explain or replay");
+    }
+
+    @Command(
+            name = "explain",
+            description = "Shows what it decides now: each metric with the pods that count, and each limit, in order."
+                    + " Nothing is changed.",
+            footer = {"", "For example: davit hpa explain web -n shop"},
+            mixinStandardHelpOptions = true)
+    void explain(@Mixin Named named) {
+        print(with(named, (api, autoscaler) -> new Present(api, Settings.USUAL, Instant.now()).explain(autoscaler)));
+    }
+
+    @Command(
+            name = "replay",
+            description =
+                    "Shows how its replicas follow a load, and how they would with another spec. Nothing is changed.",
+            footer = {
+                "",
+                "For example: davit hpa replay web --set behavior.scaleDown.stabilizationWindowSeconds=60",
+                "             davit hpa replay web --load spike --set maxReplicas=20 -o svg > web.svg"
+            },
+            mixinStandardHelpOptions = true)
+    void replay(
+            @Mixin Named named,
+            @Option(
+                            names = "--set",
+                            paramLabel = "FIELD=VALUE",
+                            description = "A field of the spec to change; repeatable.")
+                    @Nullable
+                    List<String> changes,
+            @Option(
+                            names = "--load",
+                            paramLabel = "LOAD",
+                            description = "steps, spike, daily, or a CSV file with a time, or seconds, and the load of"
+                                    + " each metric (default: what it has recorded).")
+                    @Nullable
+                    String load,
+            @Option(
+                            names = {"-o", "--output"},
+                            paramLabel = "FORMAT",
+                            defaultValue = "text",
+                            description = "text or svg (default: text).")
+                    String output) {
+        if (!List.of("text", "svg").contains(output)) {
+            throw new ParameterException(spec.commandLine(), "-o must be text or svg, not " + output);
+        }
+        Comparison comparison = with(
+                named,
+                (api, autoscaler) -> new Replay(api, Settings.USUAL, Instant.now())
+                        .compare(
+                                autoscaler,
+                                changes == null
+                                        ? List.of()
+                                        : changes.stream()
+                                                .map(SpecChange::parse)
+                                                .toList(),
+                                load));
+        print(output.equals("svg") ? comparison.svg() : comparison.text() + "\n" + comparison.sentence() + "\n");
+    }
+
+    private static <T> T with(Named named, BiFunction<ApiClient, HorizontalPodAutoscaler, T> use) {
+        Logging.verbosity(0);
+        Access access = named.kubeconfig.access();
+        String namespace = named.namespace.or(access);
+        Kind<HorizontalPodAutoscaler> kind = Kind.of(HorizontalPodAutoscaler.class);
+        try (Api plain = new Api(access)) {
+            Api.Answer answer = plain.get(kind.path(namespace, named.name));
+            if (!answer.ok()) {
+                throw new Problem(
+                        answer.code() == 404
+                                ? "there is no HorizontalPodAutoscaler \"%s\" in the namespace %s: name another with -n, or see kubectl get hpa -A"
+                                        .formatted(named.name, namespace)
+                                : answer.message());
+            }
+        }
+        try (OperatorClient client = new OperatorClient(access)) {
+            return use.apply(
+                    client.api(), client.api().get(kind, namespace, named.name).orElseThrow());
+        } catch (KubernetesClientException | ReplayException e) {
+            throw new Problem(String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    private void print(String text) {
+        PrintWriter out = spec.commandLine().getOut();
+        out.print(text);
+        out.flush();
+    }
+}

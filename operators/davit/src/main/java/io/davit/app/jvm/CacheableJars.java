@@ -1,0 +1,86 @@
+package io.davit.app.jvm;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.LocalDateTime;
+import java.util.List;
+import java.util.Locale;
+import java.util.jar.Attributes;
+import java.util.jar.JarEntry;
+import java.util.jar.JarFile;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Rewrites the libraries in a directory, when Davit is built, so that the AOT cache can keep their classes. It keeps none of a signed jar, and none that is
+ * older than Java 6. Nothing asks who signed: what is built in was checked when it was fetched.
+ */
+final class CacheableJars {
+
+    private static final List<String> SIGNATURES = List.of(".SF", ".RSA", ".DSA", ".EC");
+
+    private static final LocalDateTime TIME = LocalDateTime.of(2000, 1, 1, 0, 0);
+
+    private CacheableJars() {}
+
+    /** The only argument is the directory. It runs without any library, which it may be rewriting. */
+    public static void main(String... arguments) throws IOException {
+        List<Path> jars;
+        try (Stream<Path> files = Files.list(Path.of(arguments[0]))) {
+            jars = files.filter(file -> file.toString().endsWith(".jar")).toList();
+        }
+        for (Path jar : jars) {
+            rewrite(jar);
+        }
+    }
+
+    static void rewrite(Path file) throws IOException {
+        Path rewritten = file.resolveSibling(file.getFileName() + ".new");
+        try (JarFile jar = new JarFile(file.toFile(), false)) {
+            OldClasses classes = new OldClasses(jar);
+            if (jar.stream().noneMatch(entry -> isSignature(entry) || classes.isOld(entry))) {
+                return;
+            }
+            try (OutputStream out = Files.newOutputStream(rewritten);
+                    JarOutputStream copy = new JarOutputStream(out)) {
+                // written here, since the stream would give it the time of the day, and no two builds would be equal
+                JarEntry manifest = new JarEntry(JarFile.MANIFEST_NAME);
+                manifest.setTimeLocal(TIME);
+                copy.putNextEntry(manifest);
+                withoutDigests(jar.getManifest()).write(copy);
+                for (JarEntry entry : (Iterable<JarEntry>) jar.stream()::iterator) {
+                    if (!isSignature(entry) && !entry.getName().equals(JarFile.MANIFEST_NAME)) {
+                        JarEntry renewed = new JarEntry(entry.getName());
+                        renewed.setTimeLocal(TIME);
+                        copy.putNextEntry(renewed);
+                        copy.write(classes.renewed(entry));
+                        copy.closeEntry();
+                    }
+                }
+            }
+        }
+        Files.move(rewritten, file, StandardCopyOption.REPLACE_EXISTING);
+    }
+
+    private static boolean isSignature(JarEntry entry) {
+        String name = entry.getName().toUpperCase(Locale.ROOT);
+        return name.startsWith("META-INF/")
+                && name.indexOf('/', "META-INF/".length()) < 0
+                && SIGNATURES.stream().anyMatch(name::endsWith);
+    }
+
+    /** What a manifest says of the jar as a whole. */
+    private static Manifest withoutDigests(@Nullable Manifest signed) {
+        Manifest plain = new Manifest();
+        if (signed != null) {
+            plain.getMainAttributes().putAll(signed.getMainAttributes());
+        }
+        plain.getMainAttributes().putIfAbsent(Attributes.Name.MANIFEST_VERSION, "1.0");
+        return plain;
+    }
+}

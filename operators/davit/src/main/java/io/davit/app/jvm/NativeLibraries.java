@@ -1,0 +1,31 @@
+package io.davit.app.jvm;
+
+import io.davit.storage.embedded.NativeLibrary;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** For packages of one platform: unpacks RocksDB's library for this one, and takes those of all platforms, 90 MB, out of its jar. */
+final class NativeLibraries {
+
+    private NativeLibraries() {}
+
+    /** The arguments are the directory of the jars, and the one for the library. */
+    public static void main(String... arguments) throws IOException {
+        NativeLibrary.unpackInto(Path.of(arguments[1]));
+        try (DirectoryStream<Path> jars = Files.newDirectoryStream(Path.of(arguments[0]), "rocksdbjni-*.jar")) {
+            for (Path jar : jars) {
+                try (FileSystem content = FileSystems.newFileSystem(jar);
+                        DirectoryStream<Path> libraries =
+                                Files.newDirectoryStream(content.getPath("/"), "librocksdbjni*")) {
+                    for (Path library : libraries) {
+                        Files.delete(library);
+                    }
+                }
+            }
+        }
+    }
+}

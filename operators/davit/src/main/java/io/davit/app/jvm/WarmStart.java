@@ -1,0 +1,97 @@
+package io.davit.app.jvm;
+
+import io.davit.apiserver.DavitServer;
+import io.davit.apiserver.DavitServerOptions;
+import io.davit.app.cli.Problem;
+import io.davit.pki.ClientTls;
+import io.davit.pki.Credential;
+import io.davit.pki.HostNames;
+import io.davit.pki.Keyring;
+import io.davit.storage.Store;
+import io.davit.storage.memory.MemoryStore;
+import java.io.IOException;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Supplier;
+
+/** Starts API layers in this JVM, as tests do one after the other. */
+public final class WarmStart {
+
+    private static final int WARM_UP = 5;
+    private static final int REHEARSALS = 12;
+    private static final Duration LONGEST_REHEARSING = Duration.ofSeconds(6);
+    private static final String DISCOVERY = "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList";
+    private static final String DEFINITIONS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
+    private static final String DEFINITION = """
+            {"metadata":{"name":"rehearsals.example.com"},"spec":{"group":"example.com","scope":"Namespaced",\
+            "names":{"plural":"rehearsals","kind":"Rehearsal"},"versions":[{"name":"v1","served":true,"storage":true,\
+            "schema":{"openAPIV3Schema":{"type":"object","properties":{"size":{"type":"integer"}}}}}]}}""";
+
+    private WarmStart() {}
+
+    /** The median time from nothing to the first answer, in seconds. */
+    public static double median(int starts) throws IOException, InterruptedException {
+        double[] seconds = new double[starts];
+        for (int i = -WARM_UP; i < starts; i++) {
+            double once = once(WarmStart::keyring, false);
+            if (i >= 0) {
+                seconds[i] = once;
+            }
+        }
+        Arrays.sort(seconds);
+        return seconds[starts / 2];
+    }
+
+    /** Does what tests do, so that the JVM has compiled it when the first one comes. */
+    public static void rehearse() throws IOException, InterruptedException {
+        Keyring keyring = keyring();
+        long end = System.nanoTime() + LONGEST_REHEARSING.toNanos();
+        for (int i = 0; i < REHEARSALS && System.nanoTime() - end < 0; i++) {
+            var _ = once(() -> keyring, true);
+        }
+    }
+
+    private static Keyring keyring() {
+        return Keyring.inMemory(HostNames.ofApiServer("10.0.0.1"), Clock.systemUTC());
+    }
+
+    private static double once(Supplier<Keyring> keys, boolean defines) throws IOException, InterruptedException {
+        long began = System.nanoTime();
+        Keyring keyring = keys.get();
+        Credential user = defines ? keyring.client("rehearsal", List.of(Keyring.ADMINISTRATORS)) : null;
+        try (Store store = MemoryStore.create();
+                DavitServer server = DavitServer.start(DavitServerOptions.of(store, keyring));
+                HttpClient client = HttpClient.newBuilder()
+                        .sslContext(ClientTls.trusting(List.of(keyring.authority()), user))
+                        .build()) {
+            send(client, HttpRequest.newBuilder(server.url().resolve("/readyz")));
+            double seconds = (System.nanoTime() - began) / 1e9;
+            if (defines) {
+                send(
+                        client,
+                        HttpRequest.newBuilder(server.url().resolve(DEFINITIONS))
+                                .header("Content-Type", "application/json")
+                                .POST(BodyPublishers.ofString(DEFINITION)));
+                send(
+                        client,
+                        HttpRequest.newBuilder(server.url().resolve("/apis")).header("Accept", DISCOVERY));
+            }
+            return seconds;
+        }
+    }
+
+    private static void send(HttpClient client, HttpRequest.Builder request) throws IOException, InterruptedException {
+        HttpResponse<String> answer = client.send(request.build(), BodyHandlers.ofString());
+        if (answer.statusCode() >= 300) {
+            throw new Problem(
+                    "an API layer started and answered " + answer.uri().getPath() + " with " + answer.body());
+        }
+    }
+}

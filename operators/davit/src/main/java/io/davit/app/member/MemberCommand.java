@@ -1,0 +1,123 @@
+package io.davit.app.member;
+
+import io.davit.app.cli.Logging;
+import io.davit.app.cli.Problem;
+import io.davit.app.cli.TextTable;
+import io.davit.app.cluster.MemberDirectory;
+import io.davit.app.up.flags.ClusterFlags;
+import io.davit.storage.etcd.membership.Belonging;
+import io.davit.storage.etcd.membership.Membership;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code davit member}: the servers of a cluster that keeps its objects on an etcd of its own. */
+@Command(
+        name = "member",
+        description = "Shows the members of a cluster, lets others join, and removes them.",
+        footer = {"", "The server of the data directory has to run."},
+        mixinStandardHelpOptions = true,
+        synopsisSubcommandLabel = "list|add|remove")
+public final class MemberCommand implements Runnable {
+
+    private static final String DATA = "As for davit up (default: .davit).";
+    private static final String USUAL = ".davit";
+
+    @Spec
+    private CommandSpec spec;
+
+    @Override
+    public void run() {
+        throw new ParameterException(spec.commandLine(), "say what to do: list, add or remove");
+    }
+
+    @Command(name = "list", description = "Shows who belongs to the cluster.", mixinStandardHelpOptions = true)
+    void list(@Option(names = "--data", paramLabel = "DIR", description = DATA, defaultValue = USUAL) Path data) {
+        Logging.verbosity(0);
+        MemberDirectory directory = new MemberDirectory(data);
+        List<Belonging> all = members(directory);
+        List<List<String>> rows = new ArrayList<>(List.of(List.of("NAME", "STATUS", "ADDRESS")));
+        rows.addAll(all.parallelStream() // each of them may take its time not to answer
+                .map(each -> List.of(
+                        shown(each), status(directory, each), each.peer().getRawAuthority()))
+                .toList());
+        say(TextTable.aligned(rows).stripTrailing());
+    }
+
+    private static String status(MemberDirectory directory, Belonging member) {
+        if (!member.hasStarted()) {
+            return "never started";
+        }
+        if (!directory.answers(member)) {
+            return "does not answer";
+        }
+        return member.learner() ? "joining" : "running";
+    }
+
+    @Command(
+            name = "add",
+            description = "Prints the line by which another machine joins, and ends the last one.",
+            mixinStandardHelpOptions = true)
+    void add(
+            @Option(names = "--data", paramLabel = "DIR", description = DATA, defaultValue = USUAL) Path data,
+            @Option(
+                            names = "--kubeconfig",
+                            paramLabel = "FILE",
+                            description = "The administrator's kubeconfig (default: kubeconfig in the data directory).")
+                    @Nullable
+                    Path kubeconfig) {
+        Logging.verbosity(0);
+        say(ClusterFlags.lines(
+                new MemberDirectory(data).invite(kubeconfig == null ? data.resolve("kubeconfig") : kubeconfig)));
+    }
+
+    @Command(
+            name = "remove",
+            description =
+                    "Takes a member out of the cluster, for good: it can only join anew, with an empty data directory.",
+            mixinStandardHelpOptions = true)
+    void remove(
+            @Parameters(paramLabel = "NAME", description = "As davit member list shows it.") String name,
+            @Option(names = "--data", paramLabel = "DIR", description = DATA, defaultValue = USUAL) Path data) {
+        Logging.verbosity(0);
+        try (Membership membership = new MemberDirectory(data).membership()) {
+            List<Belonging> all = membership.list();
+            Belonging gone = all.stream()
+                    .filter(each -> shown(each).equals(name))
+                    .findFirst()
+                    .orElseThrow(() -> new Problem("the cluster has no member \"" + name + "\", but "
+                            + all.stream().map(MemberCommand::shown).collect(Collectors.joining(", "))));
+            if (all.size() == 1) {
+                throw new Problem(name + " is the only member: to end the cluster, stop it");
+            }
+            membership.remove(gone.id());
+            say(name + " no longer belongs to the cluster");
+        }
+    }
+
+    private static List<Belonging> members(MemberDirectory directory) {
+        try (Membership membership = directory.membership()) {
+            return membership.list();
+        }
+    }
+
+    /** One that has never started has told nobody its name. */
+    private static String shown(Belonging member) {
+        return member.hasStarted() ? member.name() : Long.toHexString(member.id());
+    }
+
+    private void say(String text) {
+        PrintWriter to = spec.commandLine().getOut();
+        to.println(text);
+        to.flush();
+    }
+}

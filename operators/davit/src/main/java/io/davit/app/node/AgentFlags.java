@@ -1,0 +1,147 @@
+package io.davit.app.node;
+
+import io.davit.app.cli.Problem;
+import io.davit.containers.NodeMachine;
+import io.davit.containers.linux.Host;
+import io.davit.containers.linux.NodeException;
+import io.davit.containers.settings.NodeSettings;
+import io.davit.containers.settings.Thresholds;
+import io.davit.model.name.Ip;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The options of a node that runs containers. They are named as kubelet's. */
+public final class AgentFlags {
+
+    public static final int KUBELET_PORT = 10_250;
+
+    @Mixin
+    private RuntimeEndpoint endpoint = new RuntimeEndpoint();
+
+    @Option(names = "--node-name", paramLabel = "NAME", description = "The node's name (default: the host name).")
+    private @Nullable String name;
+
+    @Option(
+            names = "--node-ip",
+            paramLabel = "IP",
+            description = "The node's IPv4 address (default: that of the interface with the default route).")
+    private @Nullable String address;
+
+    @Option(names = "--max-pods", paramLabel = "NUMBER", description = "How many pods the node takes (default: 110).")
+    private int maxPods = 110;
+
+    @Option(
+            names = "--resolv-conf",
+            paramLabel = "FILE",
+            description = "Names the DNS servers for names outside the cluster (default: /etc/resolv.conf).")
+    private @Nullable Path resolvConf;
+
+    @Option(
+            names = "--pod-manifest-path",
+            paramLabel = "DIR",
+            description = "A directory of static pods (default: none).")
+    private @Nullable Path staticPods;
+
+    @Option(names = "--cgroup-root", paramLabel = "PATH", description = "The cgroup that holds kubepods (default: /).")
+    private String cgroupRoot = "/";
+
+    @Option(
+            names = "--eviction-hard",
+            paramLabel = "THRESHOLDS",
+            description =
+                    "When pods are evicted; empty for never (default: memory.available<100Mi,nodefs.available<10%%).")
+    private String eviction = Thresholds.USUAL;
+
+    /** Of the node whose data directory this is. */
+    static Path directory(Path data) {
+        Path absolute = data.toAbsolutePath().normalize();
+        try {
+            return (Files.exists(absolute) ? absolute.toRealPath() : absolute).resolve("node");
+        } catch (IOException e) {
+            throw NodeException.of("cannot use --data", e);
+        }
+    }
+
+    /**
+     * Checks the options, then the machine.
+     *
+     * @param advertised the node's address unless {@code --node-ip} names one; may be empty
+     * @param local whether the API server listens on this machine's loopback only, so that the agent can too
+     */
+    public NodeSettings read(Path data, String advertised, boolean local) {
+        if (maxPods < 1 || maxPods > 250) {
+            throw new Problem("--max-pods must be between 1 and 250, not " + maxPods);
+        }
+        if (staticPods != null && !Files.isDirectory(staticPods)) {
+            throw new Problem("--pod-manifest-path " + staticPods + " is no directory");
+        }
+        if (resolvConf != null && (!Files.isReadable(resolvConf) || Files.isDirectory(resolvConf))) {
+            throw new Problem("--resolv-conf " + resolvConf + " cannot be read");
+        }
+        if (name != null) {
+            checked(name);
+        }
+        Thresholds thresholds = thresholds();
+        NodeMachine.check(endpoint.socket());
+        String own = address(advertised);
+        return new NodeSettings(
+                checked(name != null ? name : Host.name()),
+                own,
+                directory(data),
+                endpoint.socket(),
+                local
+                        ? new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)
+                        : new InetSocketAddress(own, KUBELET_PORT),
+                resolvConf != null ? resolvConf : Path.of("/etc/resolv.conf"),
+                cgroupRoot,
+                maxPods,
+                thresholds,
+                Optional.ofNullable(staticPods));
+    }
+
+    private static String checked(String name) {
+        if (!name.matches("[a-z0-9]([-.a-z0-9]{0,61}[a-z0-9])?")) {
+            throw new Problem(
+                    "--node-name must be at most 63 lower-case letters, digits, '-' and '.', not \"" + name + "\"");
+        }
+        return name;
+    }
+
+    private Thresholds thresholds() {
+        try {
+            return Thresholds.parse(eviction);
+        } catch (IllegalArgumentException e) {
+            throw new Problem("--eviction-hard " + e.getMessage(), e);
+        }
+    }
+
+    private String address(String advertised) {
+        if (address == null) {
+            return Optional.of(advertised)
+                    .filter(AgentFlags::isOwn)
+                    .or(Host::address)
+                    .orElseThrow(
+                            () -> new Problem("this machine has no IPv4 address but loopback, and a node needs one"));
+        }
+        if (!isOwn(address)) {
+            throw new Problem(
+                    "--node-ip must be an IPv4 address of this machine other than loopback, not \"" + address + "\"");
+        }
+        return address;
+    }
+
+    private static boolean isOwn(String address) {
+        Ip ip = Ip.strict(address);
+        return ip != null
+                && ip.isV4()
+                && !ip.isLoopback()
+                && Host.interfaceOf(address).isPresent();
+    }
+}

@@ -1,0 +1,70 @@
+package io.davit.app.node;
+
+import io.davit.app.cli.Logging;
+import io.davit.app.cli.Problem;
+import io.davit.containers.ImageArchive;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code davit image}: the images of this machine's container runtime. */
+@Command(
+        name = "image",
+        description = "Loads container images into this machine's runtime.",
+        mixinStandardHelpOptions = true,
+        synopsisSubcommandLabel = "load")
+public final class ImageCommand implements Runnable {
+
+    @Spec
+    private CommandSpec spec;
+
+    @Override
+    public void run() {
+        throw new ParameterException(spec.commandLine(), "say what to do: load");
+    }
+
+    @Command(
+            name = "load",
+            description = "Makes the images of a file known to containerd. Needs root.",
+            mixinStandardHelpOptions = true)
+    void load(
+            @Parameters(
+                            paramLabel = "FILE",
+                            arity = "1..*",
+                            description =
+                                    "A tar of docker save or of an OCI layout, gzipped or not, or an OCI layout's directory.")
+                    List<Path> files,
+            @Option(
+                            names = "--name",
+                            paramLabel = "IMAGE",
+                            description = "A name for the image, if the file has none or another is wanted.",
+                            defaultValue = "")
+                    String name,
+            @Mixin RuntimeEndpoint endpoint) {
+        Logging.verbosity(0);
+        if (!name.isEmpty() && files.size() > 1) {
+            throw new Problem("--name needs one file, not " + files.size());
+        }
+        if (!name.isEmpty() && !name.matches("([\\w.-]+(:\\d+)?/)?[a-z0-9][a-z0-9._/-]*(:\\w[\\w.-]{0,127})?")) {
+            throw new Problem(
+                    "--name must be an image's name in lower case, such as shop/web:1.2, not \"" + name + "\"");
+        }
+        PrintWriter out = spec.commandLine().getOut();
+        for (Path file : files) {
+            for (String loaded : new ImageArchive(endpoint.socket()).load(file, name)) {
+                out.println("Loaded image: " + loaded
+                        + (loaded.endsWith(":latest")
+                                ? " (pods need imagePullPolicy: IfNotPresent for the tag latest)"
+                                : ""));
+                out.flush();
+            }
+        }
+    }
+}

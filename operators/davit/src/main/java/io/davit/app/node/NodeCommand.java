@@ -1,0 +1,189 @@
+package io.davit.app.node;
+
+import io.davit.app.cli.KubeconfigOption;
+import io.davit.app.cli.Logging;
+import io.davit.app.cli.Problem;
+import io.davit.app.cli.TimeFlag;
+import io.davit.app.client.Access;
+import io.davit.containers.NodeMachine;
+import io.davit.containers.settings.NodeSettings;
+import io.davit.pki.Kubeconfig;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** {@code davit node}: machines that run containers. */
+@Command(
+        name = "node",
+        description = "Lets machines join a cluster as nodes that run containers, and cleans them up.",
+        mixinStandardHelpOptions = true,
+        synopsisSubcommandLabel = "token|join|reset")
+public final class NodeCommand implements Runnable {
+
+    private static final String DATA =
+            "Where the node keeps its certificate and its pods' files, in node/ (default: .davit).";
+    private static final String USUAL = ".davit";
+    private static final Duration STOPPING = Duration.ofSeconds(10);
+
+    @Spec
+    private CommandSpec spec;
+
+    @Override
+    public void run() {
+        throw new ParameterException(spec.commandLine(), "say what to do: token, join or reset");
+    }
+
+    @Command(
+            name = "token",
+            description = "Prints the line by which other machines join.",
+            mixinStandardHelpOptions = true)
+    void token(
+            @Mixin KubeconfigOption kubeconfig,
+            @Option(
+                            names = "--ttl",
+                            paramLabel = "TIME",
+                            description = "How long machines can join with it (default: 2h).",
+                            defaultValue = "2h")
+                    String ttl) {
+        Logging.verbosity(0);
+        Duration valid = TimeFlag.withDays(spec, "--ttl", ttl, Duration.ofSeconds(1));
+        Access access = kubeconfig.access();
+        if (access.authorities().isEmpty()) {
+            throw new Problem("the kubeconfig names no certificate authority, by which a node could know the server");
+        }
+        say(
+                spec.commandLine().getOut(),
+                "sudo ./davit node join --server " + access.server() + " --token "
+                        + JoinToken.create(access, Instant.now().plus(valid)).text());
+    }
+
+    @Command(
+            name = "join",
+            description =
+                    "Runs this machine as a node until Ctrl-C; its pods go on after that. Needs root and containerd.",
+            footer = {"", "After the first time, --server and --token can be left out."},
+            mixinStandardHelpOptions = true)
+    void join(
+            @Option(
+                            names = "--server",
+                            paramLabel = "URL",
+                            description = "The API server, such as https://10.1.0.1:6443.")
+                    @Nullable
+                    String server,
+            @Option(
+                            names = "--token",
+                            paramLabel = "TOKEN",
+                            description = "As davit node token prints it (default: $DAVIT_NODE_TOKEN).",
+                            defaultValue = "${env:DAVIT_NODE_TOKEN}")
+                    @Nullable
+                    String token,
+            @Option(names = "--data", paramLabel = "DIR", description = DATA, defaultValue = USUAL) Path data,
+            @Mixin AgentFlags flags,
+            @Option(names = "-v", description = "Says more on stderr; -vv says all.") boolean @Nullable [] verbosity)
+            throws InterruptedException, IOException {
+        Logging.verbosity(verbosity == null ? 0 : verbosity.length);
+        if (server != null && token == null) {
+            throw new Problem("--server needs --token: ./davit node token prints both");
+        }
+        URI url = server == null ? null : url(server);
+        JoinToken parsed = token == null ? null : JoinToken.parse(token);
+        NodeSettings settings = flags.read(data, "", false);
+        try (Closeable _ = NodeMachine.lock(settings.directory())) {
+            NodeIdentity identity = new NodeIdentity(settings.directory(), settings.name());
+            Kubeconfig own = url != null && parsed != null
+                    ? identity.join(parsed.access(url), Instant.now())
+                    : identity.saved(Instant.now())
+                            .orElseThrow(() -> new Problem(
+                                    "node " + settings.name() + " has no valid certificate in " + settings.directory()
+                                            + ": give --server and --token, as ./davit node token prints them"));
+            new NodeAgent(settings, identity, () -> sayReady(spec.commandLine().getOut(), settings)).run(own);
+        }
+    }
+
+    @Command(
+            name = "reset",
+            description = "Removes this machine's pods, mounts, rules and routes. The agent must be stopped.",
+            mixinStandardHelpOptions = true)
+    void reset(
+            @Option(names = "--data", paramLabel = "DIR", description = DATA, defaultValue = USUAL) Path data,
+            @Mixin RuntimeEndpoint endpoint,
+            @Option(names = "--delete-volumes", description = "Also deletes the data of PersistentVolumes.")
+                    boolean volumes) {
+        Logging.verbosity(0);
+        Path directory = AgentFlags.directory(data);
+        if (!Files.isDirectory(directory)) {
+            throw new Problem("no node has run in " + data + ": name its directory with --data");
+        }
+        int pods = NodeMachine.reset(directory, endpoint.socket(), volumes);
+        say(
+                spec.commandLine().getOut(),
+                "Removed %d %s and the node's network".formatted(pods, pods == 1 ? "pod" : "pods"));
+    }
+
+    /** Runs until it is interrupted. */
+    public interface Task {
+        void run() throws InterruptedException, IOException;
+    }
+
+    /** Returns what stops the task. */
+    public static Runnable inBackground(Task task, Consumer<RuntimeException> failed) {
+        AtomicBoolean stopping = new AtomicBoolean();
+        Thread thread = Thread.ofPlatform().name("node").start(() -> {
+            try {
+                task.run();
+            } catch (InterruptedException | IOException | RuntimeException e) {
+                if (!stopping.get()) {
+                    failed.accept(new Problem("the node cannot run: " + Problem.describe(e), e));
+                }
+            }
+        });
+        return () -> {
+            stopping.set(true);
+            thread.interrupt();
+            try {
+                var _ = thread.join(STOPPING);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        };
+    }
+
+    public static void sayReady(PrintWriter out, NodeSettings settings) {
+        say(out, "Node " + settings.name() + " is ready at " + settings.address());
+    }
+
+    private static URI url(String server) {
+        try {
+            URI url = new URI(server.replaceFirst("/$", ""));
+            if ("https".equals(url.getScheme())
+                    && url.getHost() != null
+                    && url.getPort() <= 65_535
+                    && url.getRawPath().isEmpty()) {
+                return url;
+            }
+        } catch (URISyntaxException e) {
+            // told below
+        }
+        throw new Problem("--server must be a URL such as https://10.1.0.1:6443, not \"" + server + "\"");
+    }
+
+    private static void say(PrintWriter out, String line) {
+        out.println(line);
+        out.flush();
+    }
+}

@@ -1,0 +1,30 @@
+package io.davit.app.node;
+
+import io.davit.app.cli.Problem;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** {@code --container-runtime-endpoint}, for every command that talks to containerd. */
+final class RuntimeEndpoint {
+
+    @Option(
+            names = "--container-runtime-endpoint",
+            paramLabel = "SOCKET",
+            description =
+                    "The socket of containerd (default: $CONTAINER_RUNTIME_ENDPOINT, else /run/containerd/containerd.sock).")
+    private @Nullable String endpoint;
+
+    Path socket() {
+        String named = endpoint != null
+                ? endpoint
+                : System.getenv().getOrDefault("CONTAINER_RUNTIME_ENDPOINT", "/run/containerd/containerd.sock");
+        String path = named.replaceFirst("^unix://", "");
+        if (path.isEmpty() || path.contains("://")) {
+            throw new Problem(
+                    "--container-runtime-endpoint must be the path of a socket, with or without unix://, not \"" + named
+                            + "\"");
+        }
+        return Path.of(path).toAbsolutePath();
+    }
+}

@@ -1,0 +1,110 @@
+package io.davit.app.policy;
+
+import io.davit.admission.check.Checked;
+import io.davit.admission.check.ManifestCheck;
+import io.davit.admission.manifest.Manifest;
+import io.davit.admission.manifest.Manifests;
+import io.davit.admission.report.Format;
+import io.davit.admission.verdict.Action;
+import io.davit.admission.verdict.PolicyObjects;
+import io.davit.app.cli.Logging;
+import io.davit.app.cli.Problem;
+import io.davit.model.meta.Meta;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code davit policy check}: what an API server and policies would say to manifests. */
+@Command(
+        name = "check",
+        description =
+                "Says what an API server and admission policies would refuse. Policies among the manifests count, too."
+                        + " The exit code is 1 when something is refused, and 2 when the check itself fails.",
+        mixinStandardHelpOptions = true,
+        exitCodeOnExecutionException = ExitCode.USAGE)
+final class PolicyCheckCommand implements Callable<Integer> {
+
+    private static final String STANDARD_INPUT = "-";
+
+    @Parameters(
+            arity = "1..*",
+            paramLabel = "FILE",
+            description = "Files of manifests, directories with some, or - for what comes from standard input.")
+    private List<String> places = List.of();
+
+    @Mixin
+    private PolicyChoice.Named named = new PolicyChoice.Named();
+
+    @Mixin
+    private PolicyChoice choice = new PolicyChoice();
+
+    @Option(
+            names = {"-o", "--output"},
+            paramLabel = "FORMAT",
+            description = "text (default), json, junit or sarif")
+    private Format format = Format.TEXT;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Override
+    public Integer call() throws IOException {
+        Logging.verbosity(0);
+        List<Manifest> manifests = new ArrayList<>();
+        List<Checked> checked = new ArrayList<>();
+        for (String place : places) {
+            manifests.addAll(
+                    place.equals(STANDARD_INPUT)
+                            ? Manifests.read("stdin", System.in.readAllBytes())
+                            : Manifests.read(Path.of(place), problem -> checked.add(Checked.unreadable(problem))));
+        }
+        if (manifests.isEmpty() && checked.isEmpty()) {
+            throw new Problem(String.join(", ", places) + " holds no manifests: nothing there has apiVersion and kind");
+        }
+        List<Manifest> judging = judging(manifests);
+        try (ManifestCheck check = new ManifestCheck()) {
+            checked.addAll(check.check(judging, manifests));
+            PrintWriter out = spec.commandLine().getOut();
+            String report = format.write(checked);
+            out.print(
+                    format == Format.TEXT
+                            ? PolicyCommand.printable(report.lines().toList())
+                            : report);
+            out.flush();
+            return checked.stream().anyMatch(Checked::isRefused) ? ExitCode.SOFTWARE : ExitCode.OK;
+        }
+    }
+
+    /** A ready-made policy that the cluster is to have is among the manifests, with its own binding. */
+    private List<Manifest> judging(List<Manifest> checked) {
+        for (String policy : named.policies) {
+            Optional<String> missing = choice.missingParameter(policy);
+            if (missing.isPresent() && !has(checked, "ConfigMap", policy)) {
+                throw new Problem(policy + " takes parameters: add the ConfigMap " + policy
+                        + " in the namespace default to the files, or say --param " + missing.get() + "=…");
+            }
+        }
+        return choice.manifests(
+                named.policies.stream()
+                        .filter(each -> !has(checked, PolicyObjects.VALIDATING, each))
+                        .toList(),
+                Action.Deny);
+    }
+
+    private static boolean has(List<Manifest> manifests, String kind, String name) {
+        return manifests.stream()
+                .anyMatch(each -> each.kind().kind().equals(kind)
+                        && Meta.of(each.object()).name().equals(name));
+    }
+}

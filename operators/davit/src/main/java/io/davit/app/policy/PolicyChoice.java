@@ -1,0 +1,100 @@
+package io.davit.app.policy;
+
+import io.davit.admission.library.ReadyPolicies;
+import io.davit.admission.library.TestedPolicy;
+import io.davit.admission.manifest.Manifest;
+import io.davit.admission.verdict.Action;
+import io.davit.admission.verdict.PolicyException;
+import io.davit.admission.verdict.PolicyFiles;
+import io.davit.admission.verdict.PolicyObjects;
+import io.davit.admission.verdict.PolicySet;
+import io.davit.app.cli.Problem;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import picocli.CommandLine.Option;
+
+/** Which policies a command uses, and with which parameters. */
+public final class PolicyChoice {
+
+    private static final String NONE = "none";
+
+    @Option(
+            names = "--param",
+            paramLabel = "NAME=VALUE",
+            description =
+                    "A parameter of ready-made policies: registries=registry.example.com,ghcr.io/acme, labels=owner,team or podSecurityVersion=v1.30.")
+    private Map<String, String> parameters = Map.of();
+
+    /** {@code --policy}, for the commands whose arguments are something else. */
+    static final class Named {
+
+        @Option(
+                names = {"-p", "--policy"},
+                paramLabel = "POLICY",
+                split = ",",
+                description = "A ready-made policy, a file or directory with policies and exceptions, or none"
+                        + " (default: those that davit policy list marks).")
+        List<String> policies = ReadyPolicies.USUAL;
+    }
+
+    /**
+     * The manifests of ready-made policies, files and directories.
+     *
+     * @param action of the policies that have no binding of their own
+     */
+    List<Manifest> manifests(List<String> named, Action action) {
+        Map<String, Action> ready = new LinkedHashMap<>();
+        List<Manifest> own = new ArrayList<>();
+        for (String each : named) {
+            if (!ReadyPolicies.names().contains(each) && Files.exists(Path.of(each))) {
+                own.addAll(read(each));
+            } else if (!each.equals(NONE)) {
+                ready.put(each, action);
+            }
+        }
+        return PolicyObjects.allBound(
+                Stream.concat(ReadyPolicies.chosen(ready, parameters).stream(), own.stream())
+                        .toList(),
+                action);
+    }
+
+    private static List<Manifest> read(String place) {
+        List<Manifest> found = TestedPolicy.withoutExamples(Path.of(place));
+        if (found.stream()
+                .map(Manifest::kind)
+                .noneMatch(kind -> PolicyObjects.contain(kind) || kind.equals(PolicyException.KIND))) {
+            throw new Problem(
+                    place + " holds no ValidatingAdmissionPolicy, MutatingAdmissionPolicy or PolicyException");
+        }
+        return found;
+    }
+
+    /** The parameter that a ready-made policy needs, and that has no value. */
+    Optional<String> missingParameter(String policy) {
+        return ReadyPolicies.names().contains(policy)
+                ? ReadyPolicies.parameter(policy).filter(name -> !parameters.containsKey(name))
+                : Optional.empty();
+    }
+
+    /** The policies, validated and compiled. */
+    public PolicySet compiled(List<String> named) {
+        named.forEach(policy -> missingParameter(policy).ifPresent(name -> {
+            throw new Problem(policy + " needs its parameter: --param " + name + "=…");
+        }));
+        PolicySet policies = new PolicySet(
+                PolicyFiles.validated(manifests(named, Action.Deny), ReadyPolicies.JAVA),
+                ReadyPolicies.JAVA,
+                Clock.systemUTC());
+        if (policies.validating().isEmpty()) {
+            throw new Problem("there is no validating policy among " + String.join(", ", named));
+        }
+        return policies;
+    }
+}

@@ -1,0 +1,32 @@
+package io.davit.app.policy;
+
+import io.davit.admission.library.ReadyPolicies;
+import io.davit.app.cli.TextTable;
+import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
+/** {@code davit policy list}: the ready-made policies. */
+@Command(
+        name = "list",
+        description = "Lists the ready-made policies; davit policy check uses those with a *.",
+        mixinStandardHelpOptions = true)
+final class PolicyListCommand implements Runnable {
+
+    @Spec
+    private CommandSpec spec;
+
+    @Override
+    public void run() {
+        List<List<String>> rows = new ArrayList<>();
+        for (String name : ReadyPolicies.names()) {
+            rows.add(List.of(name + (ReadyPolicies.USUAL.contains(name) ? " *" : ""), ReadyPolicies.description(name)));
+        }
+        PrintWriter out = spec.commandLine().getOut();
+        out.print(TextTable.aligned(rows));
+        out.flush();
+    }
+}

@@ -1,0 +1,97 @@
+package io.davit.app.policy;
+
+import io.davit.admission.replay.Refusals;
+import io.davit.admission.replay.Replay;
+import io.davit.app.auditlog.AuditLog;
+import io.davit.app.cli.Logging;
+import io.davit.app.cli.Problem;
+import io.davit.app.cli.TimeFlag;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code davit policy replay}: what policies would have refused, by an audit log. */
+@Command(
+        name = "replay",
+        description =
+                "Tells which writes in an audit log the policies would have refused. The log needs the level RequestResponse for them."
+                        + " The exit code is 1 when there are some, and 2 when the replay itself fails.",
+        footer = {"", "For example: davit policy replay --policy draft.yaml --since 7d audit*.log*"},
+        mixinStandardHelpOptions = true,
+        exitCodeOnExecutionException = ExitCode.USAGE)
+final class PolicyReplayCommand implements Callable<Integer> {
+
+    @Parameters(
+            arity = "1..*",
+            paramLabel = "LOG",
+            description = "Audit logs of an API server, the oldest first, compressed ones too; - for standard input.")
+    private List<Path> logs = List.of();
+
+    @Mixin
+    private PolicyChoice.Named named = new PolicyChoice.Named();
+
+    @Mixin
+    private PolicyChoice choice = new PolicyChoice();
+
+    @Option(
+            names = "--since",
+            paramLabel = "TIME",
+            description = "Only the writes of this last time, such as 12h or 7d (default: all).")
+    private @Nullable String since;
+
+    @Option(
+            names = {"-o", "--output"},
+            paramLabel = "FORMAT",
+            description = "text (default) or json")
+    private Output output = Output.TEXT;
+
+    @Spec
+    private CommandSpec spec;
+
+    enum Output {
+        TEXT,
+        JSON
+    }
+
+    @Override
+    public Integer call() {
+        Logging.verbosity(0);
+        Instant first = since == null
+                ? Instant.MIN
+                : Instant.now().minus(TimeFlag.withDays(spec, "--since", since, Duration.ZERO));
+        Replay replay = new Replay(choice.compiled(named.policies), first);
+        AuditLog log = new AuditLog(Replay.FIELDS, replay::add);
+        logs.forEach(log::read);
+        Refusals refusals = replay.refusals();
+        if (log.events() == 0) {
+            throw new Problem("there are no audit events in the log");
+        }
+        if (refusals.lacksObjects()) {
+            throw new Problem(
+                    "the log has no objects of these writes: the audit policy needs the level RequestResponse for them");
+        }
+        List<String> lines = new ArrayList<>(refusals.lines());
+        if (log.damaged() > 0) {
+            lines.add("Lines that are no JSON: " + log.damaged());
+        }
+        PrintWriter out = spec.commandLine().getOut();
+        out.print(
+                output == Output.TEXT
+                        ? PolicyCommand.printable(lines)
+                        : refusals.toJson().put("damagedLines", log.damaged()).toPrettyString() + "\n");
+        out.flush();
+        return refusals.any() ? ExitCode.SOFTWARE : ExitCode.OK;
+    }
+}

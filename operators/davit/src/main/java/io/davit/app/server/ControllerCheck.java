@@ -1,0 +1,36 @@
+package io.davit.app.server;
+
+import io.davit.apiserver.discovery.HealthCheck;
+import io.davit.operator.runtime.controller.RunningController;
+import java.time.Duration;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Whether a controller learns of changes. Each watch is started anew now and then, which is no problem unless it lasts. */
+final class ControllerCheck implements Supplier<String> {
+
+    private static final Duration PATIENCE = Duration.ofSeconds(10);
+
+    private final RunningController controller;
+    private @Nullable Long lostSince;
+
+    private ControllerCheck(RunningController controller) {
+        this.controller = controller;
+    }
+
+    static HealthCheck of(RunningController controller) {
+        return HealthCheck.of(controller.name(), new ControllerCheck(controller));
+    }
+
+    @Override
+    public synchronized String get() {
+        if (controller.isHealthy()) {
+            lostSince = null;
+            return "";
+        }
+        long now = System.nanoTime();
+        long since = lostSince == null ? now : lostSince;
+        lostSince = since;
+        return now - since < PATIENCE.toNanos() ? "" : "a watch has been lost";
+    }
+}

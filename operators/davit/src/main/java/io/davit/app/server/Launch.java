@@ -1,0 +1,258 @@
+package io.davit.app.server;
+
+import io.davit.apiserver.DavitServer;
+import io.davit.apiserver.DavitServerOptions;
+import io.davit.apiserver.files.DataDirectory;
+import io.davit.apiserver.security.StaticToken;
+import io.davit.app.cli.Problem;
+import io.davit.app.cluster.ClusterMember;
+import io.davit.controllers.certificates.CertificateSigning;
+import io.davit.copies.location.Home;
+import io.davit.operator.runtime.controller.Controller;
+import io.davit.pki.HostNames;
+import io.davit.pki.Keyring;
+import io.davit.storage.Store;
+import io.davit.storage.StoreException;
+import io.davit.storage.compaction.CompactionSchedule;
+import io.davit.storage.embedded.EmbeddedStore;
+import io.davit.storage.etcd.EtcdOptions;
+import io.davit.storage.etcd.EtcdStore;
+import io.davit.storage.memory.MemoryStore;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A running Davit: data directory, certificates, store and server, opened in this order and closed in the other.
+ *
+ * <p>Where starting fails midway, what was opened is closed again.
+ */
+public final class Launch implements AutoCloseable {
+
+    /** The first address of the default service range, which is the {@code kubernetes} Service's. */
+    private static final String SERVICE_ADDRESS = "10.0.0.1";
+
+    /** The controller that makes the account {@code default} in each namespace. */
+    private static final String SERVICE_ACCOUNTS = "serviceaccount-controller";
+
+    /** Machines that start together have etcd later than this. */
+    private static final Duration ETCD_PATIENCE = Duration.ofMinutes(1);
+
+    private static final Logger LOG = LoggerFactory.getLogger(Launch.class);
+
+    private final Deque<AutoCloseable> open = new ArrayDeque<>();
+    private final CompletableFuture<StoreException> lost = new CompletableFuture<>();
+    private @Nullable DavitServer running;
+    private @Nullable URI address;
+    private @Nullable Path kubeconfig;
+
+    private Launch() {}
+
+    /**
+     * What to start.
+     *
+     * @param data the data directory; null to keep nothing on disk, only together with {@code inMemory}
+     * @param kubeconfig where to write it; null for the data directory
+     * @param keep how long the past can be read
+     * @param controllers to run against the server
+     * @param backups where backups go that name no location; null for no backup operator
+     * @param damaged whether a damaged store is opened up to its last readable revision
+     * @param settings all else that the server is told
+     * @param sharing where objects are kept instead of the data directory; null for there
+     */
+    public record Plan(
+            @Nullable Path data,
+            boolean inMemory,
+            int port,
+            @Nullable Path kubeconfig,
+            Duration keep,
+            List<Controller> controllers,
+            @Nullable Home backups,
+            boolean damaged,
+            Reach reach,
+            UnaryOperator<DavitServerOptions> settings,
+            @Nullable Sharing sharing) {}
+
+    public static Launch of(Plan plan) {
+        Launch launch = new Launch();
+        try {
+            launch.start(plan, Clock.systemUTC());
+            return launch;
+        } catch (RuntimeException e) {
+            try {
+                launch.close();
+            } catch (RuntimeException alsoWrong) {
+                e.addSuppressed(alsoWrong);
+            }
+            if (Problem.isNoAddressOfOurs(e)) {
+                throw new Problem(
+                        "this machine has no address " + plan.reach().bind()
+                                + ": name one of its own with --bind-address",
+                        e);
+            }
+            if (Problem.isPortInUse(e)) {
+                throw new Problem(
+                        "port " + plan.port() + " is in use: stop what listens there, or choose another with --port",
+                        e);
+            }
+            throw Damage.explained(e, plan.data());
+        }
+    }
+
+    public DavitServer server() {
+        return required(running);
+    }
+
+    public URI address() {
+        return required(address);
+    }
+
+    public Path kubeconfig() {
+        return required(kubeconfig);
+    }
+
+    /** Is told why when the server can't go on, though it runs. */
+    public void whenLost(Consumer<StoreException> then) {
+        var _ = lost.thenAccept(then);
+    }
+
+    /** Stops serving, then closes the store, then lets the data directory go. */
+    @Override
+    public void close() {
+        while (!open.isEmpty()) {
+            try {
+                open.pop().close();
+            } catch (RuntimeException e) {
+                throw e;
+            } catch (Exception e) {
+                throw new Problem("could not stop: " + e.getMessage(), e);
+            }
+        }
+    }
+
+    /** At which a server answers that is reached like this. */
+    public static HostNames hosts(Reach reach) {
+        return HostNames.ofApiServer(SERVICE_ADDRESS).and(reach.hosts());
+    }
+
+    private void start(Plan plan, Clock clock) {
+        HostNames hosts = hosts(plan.reach());
+        Path given = plan.data();
+        DataDirectory directory = given == null ? null : opened(DataDirectory.open(given, "--data"));
+        EtcdOptions shared = plan.sharing() == null ? null : etcd(plan.sharing(), given);
+        CompletableFuture<Store> opening = opening(() -> open(plan, directory, shared));
+        Keyring keyring = directory == null
+                ? Keyring.inMemory(hosts, clock)
+                : Keyring.open(directory.certificates(), hosts, clock);
+        // The kubeconfig needs it at the end, and a new RSA key takes a while.
+        Thread.ofPlatform().name("administrator").daemon().start(keyring::administrator);
+        Store store = opening.join();
+        opened(
+                store instanceof EtcdStore etcd
+                        ? share(etcd, plan.keep())
+                        : CompactionSchedule.start(store, plan.keep()));
+        SharedMeters meters = new SharedMeters();
+        LeaderLeases leases =
+                plan.sharing() == null ? LeaderLeases.ALONE : plan.sharing().leases();
+        if (store.isShared()) {
+            // other servers need the same key, so it has to be there to be copied
+            keyring.accountKeys().signing();
+        }
+        RunningControllers controllers =
+                new RunningControllers(CertificateSigning.by(keyring.signer(), plan.controllers()), leases, meters);
+        RunningOperators operators =
+                plan.backups() == null ? null : new RunningOperators(plan.backups(), leases, meters);
+        List<StaticToken> tokens = new ArrayList<>(controllers.tokens());
+        if (operators != null) {
+            tokens.add(operators.token());
+        }
+        DavitServerOptions options = plan.settings()
+                .apply(new DavitServerOptions(store, plan.reach().bind(), plan.port(), keyring, tokens, clock)
+                        .withAdvertised(plan.reach().advertised()));
+        if (plan.sharing() != null && plan.sharing().member() != null) {
+            options = options.withBootstrapTokens(); // with one, others join
+        }
+        boolean serviceAccounts =
+                plan.controllers().stream().anyMatch(each -> each.name().equals(SERVICE_ACCOUNTS));
+        DavitServer server = opened(DavitServer.start(serviceAccounts ? options.withServiceAccounts() : options));
+        Path file = plan.kubeconfig() == null ? required(directory).kubeconfig() : plan.kubeconfig();
+        URI reached = plan.reach().isLocal() ? server.url() : server.advertisedUrl();
+        server.keepKubeconfig(file, reached);
+        this.kubeconfig = file.toAbsolutePath().normalize();
+        this.address = reached;
+        this.running = server;
+        opened(controllers).start(server);
+        if (operators != null) {
+            opened(operators).start(server, store);
+        }
+    }
+
+    private AutoCloseable share(EtcdStore store, Duration keep) {
+        store.whenLost(lost::complete);
+        return store.compactKeeping(keep);
+    }
+
+    /** Where the objects are, once they can be. */
+    private EtcdOptions etcd(Sharing sharing, @Nullable Path data) {
+        if (sharing.member() == null) {
+            return required(sharing.etcd());
+        }
+        ClusterMember member = opened(ClusterMember.start(sharing.member(), required(data), LOG::warn));
+        member.whenLost(lost::complete);
+        if (member.bringsObjects()) {
+            LOG.warn("Copying the objects of {} into the new cluster", data);
+            try (EtcdStore cluster = EtcdStore.open(member.etcd())) {
+                StoreCopy.toEtcd(required(data).resolve("store"), cluster);
+            }
+            member.hasBroughtObjects();
+        }
+        return member.etcd();
+    }
+
+    private static Store open(Plan plan, @Nullable DataDirectory directory, @Nullable EtcdOptions etcd) {
+        if (etcd != null) {
+            return EtcdStore.open(etcd, ETCD_PATIENCE, why -> LOG.warn("Waiting up to a minute for etcd: {}", why));
+        }
+        if (directory == null || plan.inMemory()) {
+            return MemoryStore.create();
+        }
+        return plan.damaged()
+                ? EmbeddedStore.openReadable(directory.store(), LOG::warn)
+                : EmbeddedStore.open(directory.store());
+    }
+
+    /** Opens the store while certificates are read: neither needs the other. */
+    private CompletableFuture<Store> opening(Supplier<Store> how) {
+        CompletableFuture<Store> opening = CompletableFuture.supplyAsync(
+                how, task -> Thread.ofPlatform().name("open-store").start(task));
+        open.push(() -> opening.handle((store, failed) -> Optional.ofNullable(store))
+                .join()
+                .ifPresent(Store::close));
+        return opening;
+    }
+
+    private <T extends AutoCloseable> T opened(T part) {
+        open.push(part);
+        return part;
+    }
+
+    private static <T> T required(@Nullable T part) {
+        if (part == null) {
+            throw new IllegalStateException("not started");
+        }
+        return part;
+    }
+}

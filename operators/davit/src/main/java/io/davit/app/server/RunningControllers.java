@@ -1,0 +1,96 @@
+package io.davit.app.server;
+
+import io.davit.apiserver.DavitServer;
+import io.davit.apiserver.discovery.HealthCheck;
+import io.davit.apiserver.security.StaticToken;
+import io.davit.app.local.LocalClients;
+import io.davit.controllers.ControlPlane;
+import io.davit.controllers.ControllerAccounts;
+import io.davit.node.NodeAccounts;
+import io.davit.node.Nodes;
+import io.davit.operator.runtime.controller.Controller;
+import io.davit.pki.Pem;
+import io.davit.registry.request.Caller;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+
+/**
+ * The controllers beside a server in the same process. They call it directly, and start while it already serves; then its health checks and
+ * metrics tell of them, too.
+ */
+final class RunningControllers implements AutoCloseable {
+
+    private static final Caller SERVER = new Caller("system:apiserver", "", List.of("system:masters"), Map.of());
+
+    /** Its role allows what controllers share: to watch everything. */
+    private static final Caller SHARED = new Caller("system:kube-controller-manager", "", List.of(), Map.of());
+
+    private final String token = UUID.randomUUID().toString();
+    private final List<Controller> controllers;
+    private final ControllerAccounts accounts;
+    private final SharedMeters meters;
+    private final LeaderLeases leases;
+    private final LateStart late = new LateStart("controllers");
+
+    RunningControllers(List<Controller> controllers, LeaderLeases leases, SharedMeters meters) {
+        this.controllers = controllers;
+        this.leases = leases;
+        this.meters = meters;
+        this.accounts = new ControllerAccounts(controllers);
+    }
+
+    /** With which the controllers come. They last as long as the process. */
+    List<StaticToken> tokens() {
+        List<StaticToken> tokens = new ArrayList<>();
+        tokens.add(new StaticToken(token, SHARED));
+        accounts.all().forEach(each -> tokens.add(new StaticToken(each.token(), caller(each))));
+        controllers.stream()
+                .filter(Nodes.class::isInstance)
+                .flatMap(nodes -> ((Nodes) nodes).accounts().tokens().entrySet().stream())
+                .forEach(node -> tokens.add(new StaticToken(node.getValue(), node(node.getKey()))));
+        return tokens;
+    }
+
+    private static Caller node(String name) {
+        return new Caller(NodeAccounts.user(name), "", List.of(NodeAccounts.GROUP), Map.of());
+    }
+
+    private static Caller caller(ControllerAccounts.Account account) {
+        if (account.isServiceAccount()) {
+            return Caller.serviceAccount(ControllerAccounts.NAMESPACE, account.name());
+        }
+        return account.name().isEmpty() ? SERVER : new Caller(account.name(), "", List.of(), Map.of());
+    }
+
+    void start(DavitServer server) {
+        if (!controllers.isEmpty()) {
+            late.start(
+                    () -> startNow(server),
+                    () -> server.health()
+                            .add(controllers.stream()
+                                    .map(each -> HealthCheck.of(each.name(), () -> "it did not start"))
+                                    .toList()));
+        }
+    }
+
+    private Runnable startNow(DavitServer server) {
+        ControlPlane started = ControlPlane.start(
+                server.url(),
+                Pem.certificates(List.of(server.options().keyring().authority())),
+                token,
+                config -> new LocalClients(server.localCalls(), config),
+                accounts,
+                controllers,
+                leases.named(ControlPlane.NAME),
+                meters.of(server));
+        server.health().add(started.running().stream().map(ControllerCheck::of).toList());
+        return started::close;
+    }
+
+    @Override
+    public void close() {
+        late.close();
+    }
+}

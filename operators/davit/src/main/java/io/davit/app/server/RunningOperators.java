@@ -1,0 +1,206 @@
+package io.davit.app.server;
+
+import io.davit.apiserver.DavitServer;
+import io.davit.apiserver.security.StaticToken;
+import io.davit.backup.BackupOperators;
+import io.davit.backup.LeftoverPods;
+import io.davit.copies.location.Home;
+import io.davit.crds.Manifests;
+import io.davit.etcd.EtcdOperators;
+import io.davit.etcd.copy.OwnStore;
+import io.davit.kinds.codec.YamlBody;
+import io.davit.model.GroupVersion;
+import io.davit.model.GroupVersionKind;
+import io.davit.model.meta.Meta;
+import io.davit.operator.plan.OperatorPlan;
+import io.davit.operator.runtime.api.KubernetesJson;
+import io.davit.operator.runtime.cluster.Accounts;
+import io.davit.operator.runtime.cluster.Beans;
+import io.davit.operator.runtime.cluster.OperatorCluster;
+import io.davit.operator.runtime.cluster.Settings;
+import io.davit.operator.runtime.connection.Connections;
+import io.davit.operator.runtime.metrics.Telemetry;
+import io.davit.operator.runtime.schedule.OperatorClock;
+import io.davit.pki.Pem;
+import io.davit.registry.Registry;
+import io.davit.registry.request.Caller;
+import io.davit.registry.request.Target;
+import io.davit.registry.resource.ServedVersion;
+import io.davit.registry.write.AppliedBody;
+import io.davit.registry.write.WriteOptions;
+import io.davit.storage.Page;
+import io.davit.storage.Store;
+import io.davit.storage.Subscription;
+import io.davit.storage.embedded.EmbeddedStore;
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.ConfigBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.observation.ObservationRegistry;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CountDownLatch;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * The operators of backups and of etcd snapshots beside a server in the same process, which they meet over HTTP. The server has their kinds from the start; they
+ * themselves start with the first object of them, so that those who back up nothing pay nothing.
+ */
+final class RunningOperators implements AutoCloseable {
+
+    private static final String NAME = "davit-backup";
+    private static final String OBJECTS = "/registry/davit.io/";
+
+    /** It copies and restores everything. */
+    private static final Caller CALLER = new Caller(NAME, "", List.of("system:masters"), Map.of());
+
+    /** Where snapshots of etcd are restored for a test. */
+    private static final Path SCRATCH = Path.of(System.getProperty("java.io.tmpdir"));
+
+    private static final int RUNS = 1;
+
+    private final String token = UUID.randomUUID().toString();
+    private final Home home;
+    private final SharedMeters meters;
+    private final LeaderLeases leases;
+    private final LateStart late = new LateStart("operators");
+
+    RunningOperators(Home home, LeaderLeases leases, SharedMeters meters) {
+        this.home = home;
+        this.leases = leases;
+        this.meters = meters;
+    }
+
+    /** With which the operator comes. It lasts as long as the process. */
+    StaticToken token() {
+        return new StaticToken(token, CALLER);
+    }
+
+    void start(DavitServer server, Store store) {
+        late.start(() -> startNow(server, store), () -> {});
+    }
+
+    private Runnable startNow(DavitServer server, Store store) throws InterruptedException {
+        Stream.of(
+                        Manifests.ofBackups(),
+                        Manifests.ofEtcdSnapshots(),
+                        Manifests.ofAccess(BackupOperators.class),
+                        Manifests.ofAccess(EtcdOperators.class))
+                .forEach(manifests -> apply(server.registry(), manifests));
+        awaitObject(store);
+        KubernetesJson json = new KubernetesJson();
+        KubernetesClient client = Connections.to(config(server), json).build();
+        OperatorCluster cluster = null;
+        try {
+            cluster = cluster(
+                    client,
+                    json,
+                    store instanceof EmbeddedStore embedded ? new SavedStore(embedded) : null,
+                    meters.of(server));
+            cluster.start();
+            LeftoverPods leftovers = new LeftoverPods(client, json);
+            leftovers.start();
+            OperatorCluster started = cluster;
+            return () -> {
+                leftovers.close();
+                started.close();
+            };
+        } finally {
+            if (cluster == null) {
+                client.close();
+            } else if (!cluster.isStarted()) {
+                cluster.close();
+            }
+        }
+    }
+
+    /** Without a client, which would cost each start a second of processor time and keep its threads. */
+    private static void apply(Registry registry, String manifests) {
+        try {
+            for (YamlBody each : YamlBody.readAll(manifests.getBytes(StandardCharsets.UTF_8))) {
+                if (each.root() instanceof ObjectNode object) {
+                    registry.writer()
+                            .apply(
+                                    target(registry, object),
+                                    new AppliedBody(object, List.of()),
+                                    true,
+                                    WriteOptions.system(NAME));
+                }
+            }
+        } catch (YamlBody.Unreadable e) {
+            throw new IllegalStateException("a bundled manifest cannot be read: " + e.message(), e);
+        }
+    }
+
+    private static Target target(Registry registry, ObjectNode object) {
+        GroupVersionKind kind = GroupVersion.parse(object.path("apiVersion").asString())
+                .kind(object.path("kind").asString());
+        ServedVersion served = Objects.requireNonNull(registry.catalog().find(kind), () -> kind + " is not served");
+        return Target.of(served, Meta.of(object).namespace(), Meta.of(object).name());
+    }
+
+    private static void awaitObject(Store store) throws InterruptedException {
+        Page present = store.list(OBJECTS, null, 1, 0);
+        if (present.entries().isEmpty()) {
+            CountDownLatch written = new CountDownLatch(1);
+            try (Subscription _ = store.watch(OBJECTS, present.revision(), change -> written.countDown())) {
+                written.await();
+            }
+        }
+    }
+
+    private OperatorCluster cluster(
+            KubernetesClient client, KubernetesJson json, @Nullable OwnStore own, MeterRegistry registry) {
+        OperatorClock clock = new OperatorClock(Clock.systemUTC());
+        BackupOperators operators = BackupOperators.of(client, json, home, RUNS, clock, registry);
+        Map<OperatorPlan, Object> plans = new HashMap<>(operators.plans());
+        plans.putAll(EtcdOperators.of(client, json, home, own, SCRATCH, clock, registry)
+                .plans());
+        return new OperatorCluster(
+                NAME,
+                client,
+                json,
+                settings(),
+                clock,
+                new Telemetry(ObservationRegistry.NOOP, registry),
+                new Beans(plans, List.of(), List.of()));
+    }
+
+    private Settings settings() {
+        return new Settings(
+                Set.of(),
+                4,
+                Duration.ofMinutes(2),
+                Duration.ofSeconds(30),
+                Duration.ofSeconds(2),
+                new Settings.Retry(Duration.ofSeconds(1), Duration.ofMinutes(1), 2),
+                leases.named(NAME),
+                Accounts.SHARED);
+    }
+
+    private Config config(DavitServer server) {
+        String authority = Pem.certificates(List.of(server.options().keyring().authority()));
+        return new ConfigBuilder(Config.empty())
+                .withMasterUrl(server.url().toString())
+                .withCaCertData(Base64.getEncoder().encodeToString(authority.getBytes(StandardCharsets.US_ASCII)))
+                .withOauthToken(token)
+                .withNamespace("kube-system")
+                .build();
+    }
+
+    @Override
+    public void close() {
+        late.close();
+    }
+}

@@ -1,0 +1,63 @@
+package io.davit.app.snapshot;
+
+import io.davit.app.cli.Logging;
+import io.davit.app.cli.Yaml;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code davit snapshot get}: one object of a snapshot. */
+@Command(
+        name = "get",
+        description = "Prints an object of a snapshot as YAML that kubectl apply takes.",
+        footer = {"", "For example: davit snapshot get backup.db deployment web -n shop | kubectl apply -f -"},
+        mixinStandardHelpOptions = true)
+final class SnapshotGetCommand implements Runnable {
+
+    @Parameters(
+            index = "0",
+            paramLabel = "FILE",
+            description = "A snapshot of etcd, or what davit snapshot save wrote.")
+    private Path file = Path.of("");
+
+    @Parameters(index = "1", paramLabel = "RESOURCE", description = "As for kubectl; also custom resources.")
+    private String resource = "";
+
+    @Parameters(index = "2", paramLabel = "NAME")
+    private String name = "";
+
+    @Option(
+            names = {"-n", "--namespace"},
+            paramLabel = "NAMESPACE",
+            description = "Where it is (default: default).")
+    private String namespace = "default";
+
+    @Option(names = "--at", paramLabel = "REVISION", description = "As it was at this revision (default: the newest).")
+    private long at;
+
+    @Option(names = "--show-secrets", description = "Prints the values of a Secret, too.")
+    private boolean showSecrets;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Override
+    public void run() {
+        Logging.verbosity(0);
+        PrintWriter out = spec.commandLine().getOut();
+        try (Snapshot snapshot = Snapshot.open(file)) {
+            StoredObjects objects = StoredObjects.named(snapshot, file, name, at);
+            ObjectName wanted = objects.name(resource, namespace, name);
+            out.print(Yaml.of(PlainObject.of(wanted, objects.read(wanted), !showSecrets)));
+            out.flush();
+            if (wanted.isSecret() && !showSecrets) {
+                spec.commandLine().getErr().println("The values are hidden: --show-secrets prints them.");
+                spec.commandLine().getErr().flush();
+            }
+        }
+    }
+}

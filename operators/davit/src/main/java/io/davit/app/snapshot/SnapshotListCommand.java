@@ -1,0 +1,113 @@
+package io.davit.app.snapshot;
+
+import io.davit.app.cli.Logging;
+import io.davit.app.cli.TextTable;
+import io.davit.app.history.ChangeLines;
+import io.davit.model.GroupResource;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code davit snapshot list}: what a snapshot holds. */
+@Command(
+        name = "list",
+        description =
+                "Tells how many objects of each resource are in a snapshot, and how large they are; or all objects of one.",
+        mixinStandardHelpOptions = true)
+final class SnapshotListCommand implements Runnable {
+
+    @Parameters(
+            index = "0",
+            paramLabel = "FILE",
+            description = "A snapshot of etcd, or what davit snapshot save wrote.")
+    private Path file = Path.of("");
+
+    @Parameters(index = "1", arity = "0..1", paramLabel = "RESOURCE", description = "As for kubectl (default: all).")
+    private @Nullable String resource;
+
+    @Option(
+            names = {"-n", "--namespace"},
+            paramLabel = "NAMESPACE",
+            description = "Only what is in this one (default: all).")
+    private @Nullable String namespace;
+
+    @Option(names = "--at", paramLabel = "REVISION", description = "As it was at this revision (default: the newest).")
+    private long at;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Override
+    public void run() {
+        Logging.verbosity(0);
+        PrintWriter out = spec.commandLine().getOut();
+        ChangeLines lines = new ChangeLines(System.out.charset());
+        try (Snapshot snapshot = Snapshot.open(file)) {
+            StoredObjects objects = StoredObjects.all(snapshot, file, at);
+            List<List<String>> rows = resource == null ? counts(objects) : objects(objects, objects.resource(resource));
+            TextTable.aligned(rows).lines().forEach(line -> out.println(lines.printable(line)));
+        }
+        out.flush();
+    }
+
+    private boolean isWanted(ObjectName name) {
+        return namespace == null || namespace.equals(name.namespace());
+    }
+
+    private List<List<String>> objects(StoredObjects objects, GroupResource wanted) {
+        List<List<String>> rows = new ArrayList<>();
+        rows.add(List.of("NAMESPACE", "NAME", "REVISION", "SIZE"));
+        objects.all().forEach((name, value) -> {
+            if (name.resource().equals(wanted) && isWanted(name)) {
+                rows.add(List.of(
+                        name.namespace(), name.name(), Long.toString(value.revision()), TextTable.size(value.size())));
+            }
+        });
+        return rows;
+    }
+
+    /** The largest first. */
+    private List<List<String>> counts(StoredObjects objects) {
+        Map<String, Count> counts = new HashMap<>();
+        objects.all().forEach((name, value) -> {
+            if (isWanted(name)) {
+                counts.merge(name.resource().toString(), Count.of(value), Count::plus);
+            }
+        });
+        if (namespace == null) {
+            objects.others().forEach(value -> counts.merge("(no objects)", Count.of(value), Count::plus));
+        }
+        List<List<String>> rows = new ArrayList<>();
+        rows.add(List.of("RESOURCE", "OBJECTS", "SIZE"));
+        List<Map.Entry<String, Count>> sorted = new ArrayList<>(counts.entrySet());
+        sorted.sort(Map.Entry.<String, Count>comparingByValue(
+                        Comparator.comparingLong(Count::bytes).reversed())
+                .thenComparing(Map.Entry.comparingByKey()));
+        sorted.forEach(each -> rows.add(List.of(
+                each.getKey(),
+                Long.toString(each.getValue().objects()),
+                TextTable.size(each.getValue().bytes()))));
+        return rows;
+    }
+
+    private record Count(long objects, long bytes) {
+
+        static Count of(StoredValue value) {
+            return new Count(1, value.size());
+        }
+
+        Count plus(Count other) {
+            return new Count(objects + other.objects, bytes + other.bytes);
+        }
+    }
+}

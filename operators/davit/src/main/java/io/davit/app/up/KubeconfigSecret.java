@@ -1,0 +1,97 @@
+package io.davit.app.up;
+
+import io.davit.app.cli.Problem;
+import io.davit.app.client.Access;
+import io.davit.app.client.Api;
+import io.davit.model.json.Json;
+import io.davit.pki.Kubeconfig;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.Objects;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
+import picocli.CommandLine.Option;
+import tools.jackson.databind.node.ObjectNode;
+
+/** For a Davit in a pod: keeps the administrator's kubeconfig in a Secret of the cluster around it. */
+public final class KubeconfigSecret {
+
+    private static final Duration PERIOD = Duration.ofMinutes(1);
+    private static final Duration AFTER_FAILURE = Duration.ofSeconds(5);
+
+    @Option(
+            names = "--kubeconfig-secret",
+            paramLabel = "NAME",
+            description = "In a pod: keeps the administrator's kubeconfig in this Secret of the pod's namespace, too.")
+    private @Nullable String name;
+
+    @Option(
+            names = "--kubeconfig-secret-server",
+            paramLabel = "URL",
+            description = "How the readers of that Secret reach the server, such as by its Service.")
+    private @Nullable URI server;
+
+    /** Fails before anything is opened where the flags can't work. */
+    void check() {
+        if ((name == null) != (server == null)) {
+            throw new Problem("--kubeconfig-secret and --kubeconfig-secret-server go together: give both, or none");
+        }
+        if (name != null) {
+            var _ = Access.ofPod();
+        }
+    }
+
+    /** Writes the Secret now, and again whenever the file has changed. */
+    void follow(Path kubeconfig) {
+        if (name != null && server != null) {
+            String secret = name;
+            URI reached = server;
+            Thread.ofVirtual().name("kubeconfig-secret").start(() -> keep(secret, () -> text(kubeconfig, reached)));
+        }
+    }
+
+    private static void keep(String name, Supplier<String> kubeconfig) {
+        String written = "";
+        while (true) {
+            Duration pause = PERIOD;
+            try {
+                String text = kubeconfig.get();
+                if (!text.equals(written)) {
+                    write(Access.ofPod(), name, text);
+                    written = text;
+                }
+            } catch (RuntimeException e) {
+                LoggerFactory.getLogger(KubeconfigSecret.class)
+                        .warn("cannot write the Secret {}, and will try again: {}", name, Problem.describe(e));
+                pause = AFTER_FAILURE;
+            }
+            try {
+                Thread.sleep(pause);
+            } catch (InterruptedException stopped) {
+                return;
+            }
+        }
+    }
+
+    public static String text(Path kubeconfig, URI server) {
+        Access own = Access.read(kubeconfig);
+        return new Kubeconfig(server, own.authorities().getFirst(), Objects.requireNonNull(own.credential())).text();
+    }
+
+    public static void write(Access host, String name, String kubeconfig) {
+        ObjectNode secret = Json.object().put("apiVersion", "v1").put("kind", "Secret");
+        secret.putObject("metadata").put("name", name);
+        secret.putObject("data")
+                .put("kubeconfig", Base64.getEncoder().encodeToString(kubeconfig.getBytes(StandardCharsets.UTF_8)));
+        try (Api api = new Api(host)) {
+            Api.Answer answer = api.apply("/api/v1/namespaces/" + host.namespace() + "/secrets/" + name, secret);
+            if (answer.code() >= 300) {
+                throw new Problem(answer.message());
+            }
+        }
+    }
+}

@@ -1,0 +1,143 @@
+package io.davit.app.up;
+
+import io.davit.app.cli.Logging;
+import io.davit.app.server.Launch;
+import io.davit.operator.runtime.api.KubernetesJson;
+import io.davit.pki.Pem;
+import io.davit.storage.embedded.NativeLibrary;
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.ConfigBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.http.HttpRequest;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.Comparator;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Parameters;
+
+/**
+ * {@code davit train}: starts, serves each kind of request, and stops, so that the JVM can keep in its AOT cache what that loaded and learned.
+ *
+ * @see <a href="https://openjdk.org/jeps/514">JEP 514</a>
+ */
+@Command(name = "train", hidden = true, mixinStandardHelpOptions = true)
+public final class TrainCommand implements Callable<Integer> {
+
+    private static final String TOKEN = UUID.randomUUID().toString();
+    private static final String NAMESPACE = "/api/v1/namespaces/train";
+    private static final String JSON = "application/json";
+    private static final String TABLE = "application/json;as=Table;v=v1;g=meta.k8s.io,application/json";
+    private static final int ROUNDS = 200;
+    private static final long PATIENCE = 20_000_000_000L;
+
+    @Parameters(
+            paramLabel = "DIR",
+            arity = "0..1",
+            description = "Gets the native library, for starts with it on java.library.path.")
+    private @Nullable Path libraries;
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        Logging.verbosity(0);
+        if (libraries != null) {
+            NativeLibrary.unpackInto(libraries);
+        }
+        Path directory = Files.createTempDirectory("davit-train");
+        Path data = directory.resolve("data");
+        Path tokens = Files.writeString(directory.resolve("tokens"), TOKEN + ",train,1,system:masters\n");
+        try (Launch launch = up("--data", data.toString(), "--port", "0", "--token-auth-file", tokens.toString());
+                KubernetesClient client = client(launch)) {
+            serve(client);
+        } finally {
+            try (Stream<Path> files = Files.walk(directory)) {
+                for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                    Files.delete(file);
+                }
+            }
+        }
+        return ExitCode.OK;
+    }
+
+    /** By the command line, so that the cache has all that a start needs. */
+    private static Launch up(String... flags) {
+        UpCommand up = new UpCommand();
+        var _ = new CommandLine(up).parseArgs(flags);
+        return up.start().launch();
+    }
+
+    private static void serve(KubernetesClient client) throws InterruptedException {
+        for (String path :
+                List.of("/healthz", "/version", "/api", "/apis", "/api/v1", "/apis/apps/v1", "/openapi/v3")) {
+            get(client, path, JSON);
+        }
+        send(client, "POST", "/api/v1/namespaces", """
+                {"apiVersion":"v1","kind":"Namespace","metadata":{"name":"train"}}""");
+        for (int i = 0; i < ROUNDS; i++) {
+            send(client, "POST", NAMESPACE + "/configmaps", """
+                    {"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"c%d","labels":{"a":"b"}},"data":{"k":"v"}}""".formatted(i));
+            get(client, NAMESPACE + "/configmaps/c" + i, JSON);
+        }
+        send(client, "POST", "/apis/apps/v1/namespaces/train/deployments", """
+                {"apiVersion":"apps/v1","kind":"Deployment","metadata":{"name":"d"},"spec":{"selector":{"matchLabels":{"a":"b"}},\
+                "template":{"metadata":{"labels":{"a":"b"}},"spec":{"containers":[{"name":"c","image":"i"}]}}}}""");
+        awaitPod(client);
+        get(client, NAMESPACE + "/configmaps?limit=10", JSON);
+        get(client, NAMESPACE + "/configmaps", TABLE);
+        get(client, NAMESPACE + "/configmaps?watch=true&timeoutSeconds=1", JSON);
+        send(client, "DELETE", NAMESPACE + "/configmaps/c0", "");
+    }
+
+    /** Until the Deployment has come alive: then all that takes part has run. */
+    private static void awaitPod(KubernetesClient client) throws InterruptedException {
+        String running = NAMESPACE + "/pods?fieldSelector=status.phase=Running";
+        long end = System.nanoTime() + PATIENCE;
+        while (!get(client, running, JSON).contains("simulated://") && System.nanoTime() < end) {
+            Thread.sleep(100);
+        }
+    }
+
+    private static String get(KubernetesClient client, String path, String accept) {
+        return answer(client, request(client, path).header("Accept", accept));
+    }
+
+    private static void send(KubernetesClient client, String method, String path, String body) {
+        answer(client, request(client, path).method(method, JSON, body));
+    }
+
+    private static HttpRequest.Builder request(KubernetesClient client, String path) {
+        return client.getHttpClient().newHttpRequestBuilder().uri(client.getMasterUrl() + path.substring(1));
+    }
+
+    private static String answer(KubernetesClient client, HttpRequest.Builder request) {
+        return client.getHttpClient()
+                .sendAsync(request.build(), String.class)
+                .join()
+                .body();
+    }
+
+    /** Of the library that the controllers use: the classes of another one would be in the memory of every server. */
+    private static KubernetesClient client(Launch launch) {
+        String authority =
+                Pem.certificates(List.of(launch.server().options().keyring().authority()));
+        return new KubernetesClientBuilder()
+                .withConfig(new ConfigBuilder(Config.empty())
+                        .withMasterUrl(launch.address().toString())
+                        .withCaCertData(
+                                Base64.getEncoder().encodeToString(authority.getBytes(StandardCharsets.US_ASCII)))
+                        .withOauthToken(TOKEN)
+                        .build())
+                .withKubernetesSerialization(new KubernetesJson().serialization())
+                .build();
+    }
+}

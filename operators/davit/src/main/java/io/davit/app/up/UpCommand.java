@@ -1,0 +1,293 @@
+package io.davit.app.up;
+
+import io.davit.apiserver.DavitServerOptions;
+import io.davit.apiserver.audit.AuditOptions;
+import io.davit.apiserver.tracing.TracingSettings;
+import io.davit.app.cli.DefaultPaths;
+import io.davit.app.cli.Logging;
+import io.davit.app.cli.Problem;
+import io.davit.app.cli.TimeFlag;
+import io.davit.app.explain.SchedulerFile;
+import io.davit.app.jvm.FullHeap;
+import io.davit.app.server.Launch;
+import io.davit.app.server.Sharing;
+import io.davit.app.up.flags.AccessOptions;
+import io.davit.app.up.flags.AdmissionFlags;
+import io.davit.app.up.flags.AuditFlags;
+import io.davit.app.up.flags.BackupFlags;
+import io.davit.app.up.flags.BalancerFlag;
+import io.davit.app.up.flags.ConsoleFlag;
+import io.davit.app.up.flags.ControllerNames;
+import io.davit.app.up.flags.DnsFlag;
+import io.davit.app.up.flags.EvictionFlags;
+import io.davit.app.up.flags.FlowFlags;
+import io.davit.app.up.flags.NodesFlag;
+import io.davit.app.up.flags.RuntimeFlags;
+import io.davit.app.up.flags.ScalingFlags;
+import io.davit.app.up.flags.SharingFlags;
+import io.davit.app.up.flags.TracingFlags;
+import io.davit.dns.ClusterDns;
+import io.davit.operator.runtime.controller.Controller;
+import io.davit.pki.Kubeconfig;
+import io.fabric8.kubernetes.api.model.Node;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** {@code davit up}: starts the API server and serves until it is told to stop. */
+@Command(
+        name = "up",
+        description = "Starts the API server, prints its address and how to reach it, and serves until Ctrl-C.",
+        mixinStandardHelpOptions = true)
+public final class UpCommand implements Callable<Integer> {
+
+    private static final int OUT_OF_MEMORY = 3;
+
+    @Option(
+            names = "--data",
+            paramLabel = "DIR",
+            description = "Where objects, certificates and the kubeconfig are kept (default: .davit).")
+    private @Nullable Path data;
+
+    @Option(names = "--in-memory", description = "Keeps objects in memory only: they are gone when it stops.")
+    private boolean inMemory;
+
+    @Option(names = "--port", paramLabel = "PORT", description = "The port; 0 picks a free one (default: 6443).")
+    private int port = 6443;
+
+    @Option(
+            names = "--kubeconfig",
+            paramLabel = "FILE",
+            description = "Where to write the administrator's kubeconfig (default: kubeconfig in the data directory).")
+    private @Nullable Path kubeconfig;
+
+    @Option(
+            names = "--encryption-provider-config",
+            paramLabel = "FILE",
+            description = "What is encrypted in the store, and how: an EncryptionConfiguration, as for kube-apiserver.")
+    private @Nullable Path encryption;
+
+    @Option(
+            names = "--keep-history",
+            paramLabel = "TIME",
+            description = "How long the past of objects can be read, at least, such as 30m, 12h or 7d (default: 5m).")
+    private String keep = "5m";
+
+    @Option(
+            names = "--event-ttl",
+            paramLabel = "TIME",
+            description = "How long Events stay after their last write, such as 1h or 7d; 0 is for ever (default: 1h).")
+    private String eventTtl = "1h";
+
+    @Option(
+            names = "--controllers",
+            paramLabel = "NAMES",
+            split = ",",
+            description =
+                    "Controllers to run, as for kube-controller-manager: '*' is all, 'foo' is foo, '-foo' all but foo"
+                            + " (default: *).")
+    private List<String> controllers = List.of("*");
+
+    @Option(
+            names = "--scheduler-config",
+            paramLabel = "FILE",
+            description = "Which schedulers there are, and how they decide: a KubeSchedulerConfiguration"
+                    + " (default: default-scheduler alone).")
+    private @Nullable Path schedulers;
+
+    @Mixin
+    private KubeconfigSecret secret = new KubeconfigSecret();
+
+    @Mixin
+    private SharingFlags sharing = new SharingFlags();
+
+    @Mixin
+    private NodesFlag nodes = new NodesFlag();
+
+    @Mixin
+    private RuntimeFlags runtime = new RuntimeFlags();
+
+    @Mixin
+    private ScalingFlags scaling = new ScalingFlags();
+
+    @Mixin
+    private DnsFlag names = new DnsFlag();
+
+    @Mixin
+    private ConsoleFlag console = new ConsoleFlag();
+
+    @Mixin
+    private BalancerFlag balancer = new BalancerFlag();
+
+    @Mixin
+    private BackupFlags backups = new BackupFlags();
+
+    @Mixin
+    private AuditFlags audit = new AuditFlags();
+
+    @Mixin
+    private TracingFlags tracing = new TracingFlags();
+
+    @Mixin
+    private FlowFlags flow = new FlowFlags();
+
+    @Mixin
+    private AdmissionFlags admission = new AdmissionFlags();
+
+    @Mixin
+    private EvictionFlags eviction = new EvictionFlags();
+
+    @Option(
+            names = "--open-damaged",
+            description = "Opens a damaged store up to its last readable revision; later ones are lost.")
+    private boolean damaged;
+
+    @Option(names = "-v", description = "Says more on stderr; -vv says all.")
+    private boolean[] verbosity = {};
+
+    @Mixin
+    private AccessOptions access = new AccessOptions();
+
+    @Spec
+    private CommandSpec spec;
+
+    @Override
+    public Integer call() throws InterruptedException {
+        return serve(start());
+    }
+
+    /** @param directory null where nothing is kept on disk */
+    record Started(Launch launch, @Nullable Path directory, Optional<ClusterDns> dns) {}
+
+    /** Starts what the flags say; the caller closes it. */
+    Started start() {
+        if (port < 0 || port > 65535) {
+            throw new ParameterException(spec.commandLine(), "--port must be between 0 and 65535, not " + port);
+        }
+        Logging.verbosity(verbosity.length);
+        secret.check();
+        Path directory = dataDirectory();
+        Sharing shared = sharing.read(inMemory ? null : directory, access.reach());
+        if (shared != null && damaged) {
+            throw new ParameterException(
+                    spec.commandLine(), "--open-damaged is for stores in a data directory, not on etcd");
+        }
+        Duration events = TimeFlag.withDays(spec, "--event-ttl", eventTtl, Duration.ZERO);
+        UnaryOperator<DavitServerOptions> given = access.settings();
+        UnaryOperator<DavitServerOptions> settings =
+                options -> given.apply(runtime.isReal() ? options.withBootstrapTokens() : options);
+        AuditOptions audited = audit.read();
+        List<Controller> real =
+                runtime.controllers(data != null ? data : DefaultPaths.DATA, access.reach(), port, !balancer.isOff());
+        List<Node> simulated = runtime.isReal() ? List.of() : nodes.read();
+        List<Controller> outside = simulated.isEmpty() ? real : balancer.controllers();
+        Optional<ClusterDns> dns = names.open();
+        List<Controller> running = new ArrayList<>(ControllerNames.withNodes(chosen(), simulated, scaling.read()));
+        running.addAll(outside);
+        dns.ifPresent(running::add);
+        TracingSettings traced = tracing.read();
+        UnaryOperator<DavitServerOptions> limits = flow.settings();
+        UnaryOperator<DavitServerOptions> plugins = admission.settings();
+        Launch launch = Launch.of(new Launch.Plan(
+                directory,
+                inMemory,
+                port,
+                kubeconfig,
+                TimeFlag.withDays(spec, "--keep-history", keep, Duration.ofSeconds(1)),
+                running,
+                backups.home(directory),
+                damaged,
+                access.reach(),
+                options -> console.addTo(plugins.apply(encrypted(settings.apply(limits.apply(
+                        options.withEventTtl(events).withAudit(audited).withTracing(traced)))))),
+                shared));
+        return new Started(launch, directory, dns);
+    }
+
+    private int serve(Started started) throws InterruptedException {
+        Launch launch = started.launch();
+        Path directory = started.directory();
+        CountDownLatch stopped = new CountDownLatch(1);
+        CompletableFuture<Runnable> stopNode = new CompletableFuture<>();
+        Runtime.getRuntime()
+                .addShutdownHook(new Thread(() -> stop(stopNode.getNow(() -> {}), launch, stopped), "stop"));
+        PrintWriter out = spec.commandLine().getOut();
+        out.println("Davit is ready at " + launch.address());
+        out.println(Kubeconfig.export(launch.kubeconfig()));
+        console.serve(launch.server(), launch.address(), schedulers).ifPresent(out::println);
+        started.dns()
+                .ifPresent(each ->
+                        out.println("DNS is at 127.0.0.1:" + each.address().getPort()));
+        out.flush();
+        if (directory != null) {
+            sharing.tellHowToJoin(out, directory, launch.kubeconfig());
+        }
+        secret.follow(launch.kubeconfig());
+        new FullHeap(this::endWithoutMemory).watch();
+        AtomicInteger code = new AtomicInteger(ExitCode.OK);
+        Consumer<RuntimeException> fail = cause -> {
+            complain(Problem.describe(cause));
+            code.set(ExitCode.SOFTWARE);
+            stopped.countDown();
+        };
+        launch.whenLost(fail::accept);
+        stopNode.complete(runtime.startNode(launch.kubeconfig(), out, fail));
+        stopped.await();
+        return code.get();
+    }
+
+    private DavitServerOptions encrypted(DavitServerOptions options) {
+        return encryption == null ? options : options.withEncryption(encryption);
+    }
+
+    private List<Controller> chosen() {
+        List<Controller> chosen = eviction.in(ControllerNames.choose(controllers));
+        return schedulers == null ? chosen : ControllerNames.withSchedulers(chosen, SchedulerFile.read(schedulers));
+    }
+
+    /** Nothing is kept on disk when nobody asked for it: then any number of servers may run side by side. */
+    private @Nullable Path dataDirectory() {
+        boolean needed = !inMemory || data != null || kubeconfig == null;
+        return !needed ? null : data != null ? data : DefaultPaths.DATA;
+    }
+
+    /* As the JVM itself ends where it finds no memory at all. */
+    private void endWithoutMemory(String reason) {
+        complain("out of memory: " + reason + "; start it with a larger one");
+        Runtime.getRuntime().halt(OUT_OF_MEMORY);
+    }
+
+    private void complain(String problem) {
+        PrintWriter err = spec.commandLine().getErr();
+        err.println("davit up: " + problem);
+        err.flush();
+    }
+
+    private void stop(Runnable stopNode, Launch launch, CountDownLatch stopped) {
+        try {
+            stopNode.run();
+            launch.close();
+        } catch (RuntimeException e) {
+            complain(Problem.describe(e));
+        } finally {
+            stopped.countDown();
+        }
+    }
+}

@@ -1,0 +1,103 @@
+package io.davit.app.up.flags;
+
+import io.davit.apiserver.DavitServerOptions;
+import io.davit.apiserver.admission.AdmissionConfiguration;
+import io.davit.apiserver.admission.AdmissionFiles;
+import io.davit.apiserver.admission.AdmissionSettings;
+import io.davit.apiserver.configuration.ConfigurationException;
+import io.davit.apiserver.files.SavedText;
+import io.davit.apiserver.webhook.WebhookTarget;
+import io.davit.apiserver.webhook.WebhookUsers;
+import io.davit.app.cli.Problem;
+import io.davit.app.client.Access;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** Which admission plugins {@code davit up} has, with kube-apiserver's flags. */
+public final class AdmissionFlags {
+
+    private static final String IMAGES = "ImagePolicyWebhook";
+    private static final String EVENTS = "EventRateLimit";
+
+    @Option(
+            names = "--enable-admission-plugins",
+            paramLabel = "NAMES",
+            split = ",",
+            description = "Admission plugins to turn on beside the usual ones, such as"
+                    + " OwnerReferencesPermissionEnforcement.")
+    private List<String> enabled = List.of();
+
+    @Option(
+            names = "--disable-admission-plugins",
+            paramLabel = "NAMES",
+            split = ",",
+            description = "Admission plugins to turn off, such as ServiceAccount.")
+    private List<String> disabled = List.of();
+
+    @Option(
+            names = "--admission-control-config-file",
+            paramLabel = "FILE",
+            description = "An AdmissionConfiguration: the settings of admission plugins.")
+    private @Nullable Path configuration;
+
+    /** What they say to the server. Files are read here, so that mistakes in them are told before anything is opened. */
+    public UnaryOperator<DavitServerOptions> settings() {
+        List<String> on = named(enabled);
+        AdmissionSettings set = configured();
+        if (set.images() == null && on.contains(IMAGES)) {
+            throw new Problem(
+                    "the admission plugin " + IMAGES + " needs --admission-control-config-file: it says whom to ask");
+        }
+        if (set.plugins().events().isEmpty() && on.contains(EVENTS)) {
+            throw new Problem("the admission plugin " + EVENTS
+                    + " needs --admission-control-config-file: it says how many events there may be");
+        }
+        return options -> options.withAdmissionPlugins(on, named(disabled)).withAdmissionSettings(set);
+    }
+
+    private AdmissionSettings configured() {
+        Path file = configuration;
+        if (file == null) {
+            return AdmissionSettings.NONE;
+        }
+        String name = "the admission configuration";
+        try {
+            return AdmissionConfiguration.parse(SavedText.read(name, file), new FilesBeside(file));
+        } catch (ConfigurationException e) {
+            throw new Problem(name + " " + file + " cannot be used: " + e.getMessage(), e);
+        }
+    }
+
+    /** Those that the file at this path names, relative to it. */
+    private record FilesBeside(Path file) implements AdmissionFiles {
+
+        @Override
+        public String text(String path) {
+            return SavedText.read("the file", beside(Path.of(path)));
+        }
+
+        @Override
+        public WebhookTarget target(Path kubeconfig) {
+            return WebhookFile.read(beside(kubeconfig));
+        }
+
+        @Override
+        public WebhookUsers users(Path kubeconfig) {
+            return new WebhookUsers(Access.users(beside(kubeconfig)));
+        }
+
+        private Path beside(Path other) {
+            return file.toAbsolutePath().resolveSibling(other);
+        }
+    }
+
+    private static List<String> named(List<String> plugins) {
+        return plugins.stream()
+                .map(String::strip)
+                .filter(name -> !name.isEmpty())
+                .toList();
+    }
+}

@@ -1,0 +1,153 @@
+package io.davit.app.up.flags;
+
+import io.davit.apiserver.authorization.Authorization;
+import io.davit.apiserver.authorization.AuthorizerType;
+import io.davit.apiserver.configuration.ConfigurationException;
+import io.davit.apiserver.files.SavedText;
+import io.davit.app.cli.Problem;
+import io.davit.app.cli.TimeFlag;
+import io.davit.model.json.Json;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The options of {@code davit up} that say who decides what users may do. They are kube-apiserver's. */
+final class AuthorizationFlags {
+
+    private static final String WEBHOOK = AuthorizerType.WEBHOOK.word();
+
+    @Option(
+            names = "--authorization-mode",
+            paramLabel = "MODES",
+            split = ",",
+            description = "Who is asked, in this order: RBAC, Node, Webhook, AlwaysAllow, AlwaysDeny"
+                    + " (default: Node,RBAC).")
+    private List<String> modes = List.of();
+
+    @Option(
+            names = "--authorization-config",
+            paramLabel = "FILE",
+            description = "The same and more in an AuthorizationConfiguration, such as several webhooks.")
+    private @Nullable Path configuration;
+
+    @Option(
+            names = "--authorization-webhook-config-file",
+            paramLabel = "FILE",
+            description = "A kubeconfig that names the server to ask in the mode Webhook.")
+    private @Nullable Path webhook;
+
+    @Option(
+            names = "--authorization-webhook-version",
+            paramLabel = "VERSION",
+            description = "The version of authorization.k8s.io that it speaks: v1 or v1beta1 (default: v1beta1).")
+    private @Nullable String version;
+
+    @Option(
+            names = "--authorization-webhook-cache-authorized-ttl",
+            paramLabel = "TIME",
+            description = "How long it is remembered what the server has allowed (default: 5m).")
+    private @Nullable String allowed;
+
+    @Option(
+            names = "--authorization-webhook-cache-unauthorized-ttl",
+            paramLabel = "TIME",
+            description = "How long it is remembered what it has not (default: 30s).")
+    private @Nullable String refused;
+
+    /** Reads what they name, so that mistakes are told before anything is opened. */
+    Authorization read() {
+        Path file = configuration;
+        if (file != null) {
+            if (!modes.isEmpty() || webhook != null || version != null || allowed != null || refused != null) {
+                throw new Problem("--authorization-config can not be specified when --authorization-mode or"
+                        + " --authorization-webhook-* flags are defined: say it in the file");
+            }
+            String name = "the authorization configuration";
+            return follow(name + " " + file, () -> SavedText.read(name, file));
+        }
+        check();
+        if (modes.isEmpty()) {
+            return Authorization.USUAL;
+        }
+        String text = Json.text(asConfiguration());
+        return follow("--authorization-mode", () -> text);
+    }
+
+    private static Authorization follow(String what, Supplier<String> text) {
+        try {
+            return Authorization.follow(text, WebhookFile::read, Clock.systemUTC());
+        } catch (ConfigurationException e) {
+            throw new Problem(what + " cannot be used: " + e.getMessage(), e);
+        }
+    }
+
+    private void check() {
+        Set<String> known = new HashSet<>();
+        for (String mode : modes) {
+            if (AuthorizerType.of(mode) == null) {
+                throw new Problem("authorization-mode " + Json.quote(mode) + " is not a valid mode: there are "
+                        + String.join(
+                                ", ",
+                                Arrays.stream(AuthorizerType.values())
+                                        .map(AuthorizerType::word)
+                                        .toList()));
+            }
+            if (!known.add(mode)) {
+                throw new Problem("--authorization-mode names " + mode + " twice");
+            }
+        }
+        if (modes.contains(WEBHOOK) && webhook == null) {
+            throw new Problem("--authorization-mode Webhook needs --authorization-webhook-config-file");
+        }
+        if (!modes.contains(WEBHOOK) && webhook != null) {
+            throw new Problem("cannot specify --authorization-webhook-config-file without mode Webhook");
+        }
+        if (webhook != null) {
+            WebhookFile.read("--authorization-webhook-config-file", webhook);
+        }
+        if (version != null && !List.of("v1", "v1beta1").contains(version)) {
+            throw new Problem("--authorization-webhook-version must be v1 or v1beta1, not " + version);
+        }
+    }
+
+    private ObjectNode asConfiguration() {
+        ObjectNode root =
+                Json.object().put("apiVersion", "apiserver.config.k8s.io/v1").put("kind", "AuthorizationConfiguration");
+        ArrayNode authorizers = root.putArray("authorizers");
+        for (String mode : modes) {
+            ObjectNode entry = authorizers.addObject().put("type", mode).put("name", mode.toLowerCase(Locale.ROOT));
+            Path file = webhook;
+            if (mode.equals(WEBHOOK) && file != null) {
+                ObjectNode settings = entry.putObject("webhook")
+                        .put("timeout", "30s")
+                        .put("failurePolicy", "NoOpinion")
+                        .put("subjectAccessReviewVersion", version == null ? "v1beta1" : version);
+                remember(settings, "authorizedTTL", "cacheAuthorizedRequests", allowed);
+                remember(settings, "unauthorizedTTL", "cacheUnauthorizedRequests", refused);
+                settings.putObject("connectionInfo")
+                        .put("type", "KubeConfigFile")
+                        .put("kubeConfigFile", file.toAbsolutePath().toString());
+            }
+        }
+        return root;
+    }
+
+    /** Zero is for not at all, which a file says in another way. */
+    private static void remember(ObjectNode settings, String time, String whether, @Nullable String given) {
+        if (given == null) {
+            return;
+        }
+        Duration duration = TimeFlag.read("--authorization-webhook-cache-…", given);
+        settings.put(time, given).put(whether, !duration.isZero());
+    }
+}

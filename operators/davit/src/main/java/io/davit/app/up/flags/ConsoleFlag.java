@@ -1,0 +1,64 @@
+package io.davit.app.up.flags;
+
+import io.davit.apiserver.DavitServer;
+import io.davit.apiserver.DavitServerOptions;
+import io.davit.apiserver.request.Query;
+import io.davit.apiserver.security.Frontend.Visitor;
+import io.davit.app.client.Access;
+import io.davit.app.console.ConsoleExplanations;
+import io.davit.app.history.Timeline;
+import io.davit.console.Console;
+import io.davit.model.error.ApiException;
+import io.davit.model.error.Reason;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+import tools.jackson.databind.JsonNode;
+
+/** The console of {@code davit up}. */
+public final class ConsoleFlag {
+
+    @Option(names = "--no-console", description = "Serves the API alone, without the web console.")
+    private boolean off;
+
+    private volatile @Nullable Served served;
+
+    private record Served(DavitServer server, @Nullable Path schedulers) {}
+
+    public DavitServerOptions addTo(DavitServerOptions options) {
+        return off ? options : Console.addTo(options, this::answer);
+    }
+
+    /**
+     * From now on the console's questions are answered.
+     *
+     * @param schedulers the file that the server's schedulers were configured by
+     * @return the line that tells its address
+     */
+    public Optional<String> serve(DavitServer server, URI address, @Nullable Path schedulers) {
+        served = new Served(server, schedulers);
+        return off ? Optional.empty() : Optional.of("The console is at " + address + Console.PATH);
+    }
+
+    private JsonNode answer(String topic, Query query, Visitor visitor) {
+        Served now = served;
+        if (now == null) {
+            throw new ApiException(Reason.SERVICE_UNAVAILABLE, "the server is still starting");
+        }
+        DavitServer server = now.server();
+        return switch (topic) {
+            case "revisions" -> new Timeline(server.registry()).revisions(query);
+            case "changes" -> new Timeline(server.registry()).changes(query, visitor.caller());
+            default -> new ConsoleExplanations(accessAs(visitor, server), now.schedulers()).answer(topic, query);
+        };
+    }
+
+    /** Explanations read the cluster over HTTP with the visitor's token, so with exactly the visitor's rights. */
+    private static Access accessAs(Visitor visitor, DavitServer server) {
+        return new Access(
+                server.url(), List.of(server.options().keyring().authority()), false, null, visitor.token(), "default");
+    }
+}

@@ -1,0 +1,101 @@
+package io.davit.app.up.flags;
+
+import io.davit.app.cli.Problem;
+import io.davit.controllers.ControlPlane;
+import io.davit.hpa.Autoscaling;
+import io.davit.hpa.decision.Settings;
+import io.davit.metrics.MetricsServer;
+import io.davit.node.Nodes;
+import io.davit.node.simulation.SimulatedRuntime;
+import io.davit.node.volumes.LocalVolumes;
+import io.davit.operator.runtime.controller.Controller;
+import io.davit.scheduler.Scheduler;
+import io.davit.scheduler.autoscaler.CloudProvider;
+import io.davit.scheduler.autoscaler.ClusterAutoscaler;
+import io.davit.scheduler.autoscaler.NodeGroup;
+import io.davit.scheduler.autoscaler.ScaleDownTimes;
+import io.davit.scheduler.configuration.SchedulerConfiguration;
+import io.fabric8.kubernetes.api.model.Node;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Reads {@code --controllers} as kube-controller-manager does: {@code *} for all, {@code name} for one, {@code -name} for all but one. */
+public final class ControllerNames {
+
+    private static final String ALL = "*";
+
+    private ControllerNames() {}
+
+    /** All that can be chosen. The scheduler is one of them here. */
+    public static List<Controller> known() {
+        List<Controller> known = new ArrayList<>(ControlPlane.controllers());
+        known.addAll(ControlPlane.workloads());
+        known.add(new Autoscaling(Settings.USUAL));
+        known.add(new Scheduler(Scheduler.DEFAULT));
+        return known;
+    }
+
+    /** The same, but with these schedulers if one was chosen. */
+    public static List<Controller> withSchedulers(List<Controller> chosen, SchedulerConfiguration configuration) {
+        return chosen.stream()
+                .map(each -> each instanceof Scheduler ? new Scheduler(configuration) : each)
+                .toList();
+    }
+
+    /** These, and simulated nodes with volumes and metrics. */
+    public static List<Controller> withNodes(List<Controller> chosen, List<Node> nodes, ScaleDownTimes times) {
+        List<Controller> all = new ArrayList<>(chosen);
+        if (!nodes.isEmpty()) {
+            Nodes simulated = Nodes.withTokens(nodes, new SimulatedRuntime());
+            all.add(simulated);
+            if (!simulated.pools().isEmpty()) {
+                all.add(new ClusterAutoscaler(groups(simulated), provider(simulated), times));
+            }
+            all.add(new LocalVolumes());
+            all.add(new MetricsServer());
+        }
+        return all;
+    }
+
+    private static List<NodeGroup> groups(Nodes nodes) {
+        return nodes.pools().stream()
+                .map(pool -> new NodeGroup(pool.name(), pool.least(), pool.nodes()))
+                .toList();
+    }
+
+    private static CloudProvider provider(Nodes nodes) {
+        return new CloudProvider() {
+            @Override
+            public void start(String node) {
+                nodes.join(node);
+            }
+
+            @Override
+            public void stop(String node) {
+                nodes.leave(node);
+            }
+        };
+    }
+
+    /** The controllers that the names choose. */
+    public static List<Controller> choose(List<String> names) {
+        List<Controller> known = known();
+        Set<String> valid = known.stream().map(Controller::name).collect(Collectors.toSet());
+        for (String name : names) {
+            String plain = name.startsWith("-") ? name.substring(1) : name;
+            if (!name.isEmpty() && !name.equals(ALL) && !valid.contains(plain)) {
+                throw new Problem("--controllers: \"%s\" is not in the list of known controllers: %s"
+                        .formatted(
+                                plain,
+                                known.stream().map(Controller::name).sorted().collect(Collectors.joining(", "))));
+            }
+        }
+        return known.stream().filter(each -> isChosen(each.name(), names)).toList();
+    }
+
+    private static boolean isChosen(String name, List<String> names) {
+        return names.contains(name) || (!names.contains("-" + name) && names.contains(ALL));
+    }
+}

@@ -1,0 +1,36 @@
+package io.davit.app.up.flags;
+
+import io.davit.app.cli.Problem;
+import io.davit.dns.ClusterDns;
+import java.io.IOException;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** Whether {@code davit up} answers for the cluster's names. */
+public final class DnsFlag {
+
+    @Option(
+            names = "--dns-port",
+            paramLabel = "PORT",
+            description =
+                    "Answers for the cluster's names on this port of loopback, as CoreDNS does in a cluster; 0 picks"
+                            + " a free one (default: no DNS).")
+    private @Nullable Integer port;
+
+    /** Takes the port now: to find it in use later would stop all controllers. */
+    public Optional<ClusterDns> open() {
+        if (port == null) {
+            return Optional.empty();
+        }
+        if (port < 0 || port > 65535) {
+            throw new Problem("--dns-port must be between 0 and 65535, not " + port);
+        }
+        try {
+            return Optional.of(ClusterDns.open(port));
+        } catch (IOException e) {
+            throw new Problem(
+                    "cannot listen on port " + port + ": " + e.getMessage() + "; choose another with --dns-port", e);
+        }
+    }
+}

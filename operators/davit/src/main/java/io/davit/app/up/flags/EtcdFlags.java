@@ -1,0 +1,28 @@
+package io.davit.app.up.flags;
+
+import io.davit.storage.etcd.EtcdOptions;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Whether etcd keeps the objects, and which. */
+final class EtcdFlags {
+
+    @Option(
+            names = "--etcd-servers",
+            paramLabel = "URL",
+            split = ",",
+            description = "Keeps objects on this etcd cluster, such as https://10.0.0.1:2379 (default: in the data"
+                    + " directory).")
+    private List<String> servers = List.of();
+
+    @Mixin
+    private EtcdAccess access = new EtcdAccess();
+
+    /** Null when objects are not kept on etcd. */
+    @Nullable
+    EtcdOptions read() {
+        return servers.isEmpty() && !access.isGiven() ? null : access.to(servers);
+    }
+}

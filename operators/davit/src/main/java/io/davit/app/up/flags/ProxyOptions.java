@@ -1,0 +1,77 @@
+package io.davit.app.up.flags;
+
+import io.davit.apiserver.aggregation.TrustedProxies;
+import io.davit.apiserver.files.SavedText;
+import io.davit.app.cli.Problem;
+import io.davit.pki.Pem;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** A proxy in front of the server that says for whom it asks. */
+final class ProxyOptions {
+
+    @Option(
+            names = "--requestheader-client-ca-file",
+            paramLabel = "FILE",
+            description = "Lets proxies with a certificate of this authority name the user in headers.")
+    private @Nullable Path authority;
+
+    @Option(
+            names = "--requestheader-allowed-names",
+            paramLabel = "NAMES",
+            split = ",",
+            description = "The common names that their certificates may have (default: any).")
+    private List<String> names = List.of();
+
+    @Option(
+            names = "--requestheader-username-headers",
+            paramLabel = "HEADERS",
+            split = ",",
+            description = "Where they name the user (default: X-Remote-User).")
+    private List<String> userHeaders = List.of("X-Remote-User");
+
+    @Option(
+            names = "--requestheader-uid-headers",
+            paramLabel = "HEADERS",
+            split = ",",
+            description = "Where they tell the user's UID (default: X-Remote-Uid).")
+    private List<String> uidHeaders = List.of("X-Remote-Uid");
+
+    @Option(
+            names = "--requestheader-group-headers",
+            paramLabel = "HEADERS",
+            split = ",",
+            description = "Where they name the groups (default: X-Remote-Group).")
+    private List<String> groupHeaders = List.of("X-Remote-Group");
+
+    @Option(
+            names = "--requestheader-extra-headers-prefix",
+            paramLabel = "PREFIXES",
+            split = ",",
+            description = "What headers with more about the user begin with (default: X-Remote-Extra-).")
+    private List<String> extraPrefixes = List.of("X-Remote-Extra-");
+
+    @Nullable
+    TrustedProxies proxies() {
+        if (authority == null) {
+            return null;
+        }
+        String text = SavedText.read("the file of --requestheader-client-ca-file", authority);
+        try {
+            return new TrustedProxies(
+                    Pem.certificates(text.getBytes(StandardCharsets.US_ASCII)),
+                    names.stream().filter(name -> !name.isBlank()).toList(),
+                    userHeaders,
+                    uidHeaders,
+                    groupHeaders,
+                    extraPrefixes);
+        } catch (GeneralSecurityException e) {
+            throw new Problem(
+                    "the file of --requestheader-client-ca-file " + authority + " holds no certificate in PEM", e);
+        }
+    }
+}

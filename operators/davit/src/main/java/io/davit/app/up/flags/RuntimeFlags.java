@@ -1,0 +1,139 @@
+package io.davit.app.up.flags;
+
+import io.davit.app.cli.Problem;
+import io.davit.app.client.Access;
+import io.davit.app.client.Api;
+import io.davit.app.node.AgentFlags;
+import io.davit.app.node.NodeAgent;
+import io.davit.app.node.NodeCommand;
+import io.davit.app.node.NodeIdentity;
+import io.davit.app.node.NodeRights;
+import io.davit.app.server.Reach;
+import io.davit.balancer.IngressController;
+import io.davit.containers.NodeMachine;
+import io.davit.containers.network.NodeBalancer;
+import io.davit.containers.network.PodRanges;
+import io.davit.containers.settings.NodeSettings;
+import io.davit.metrics.MetricsServer;
+import io.davit.node.volumes.LocalVolumes;
+import io.davit.operator.runtime.controller.Controller;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** The options of {@code davit up} that choose between simulated and real nodes. */
+public final class RuntimeFlags {
+
+    private static final int SSH = 22;
+
+    enum Choice {
+        SIMULATED,
+        CONTAINERD,
+        NONE
+    }
+
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec spec;
+
+    @Option(
+            names = "--runtime",
+            paramLabel = "RUNTIME",
+            description =
+                    "What runs pods: simulated nodes, containerd on this machine (needs root), or none, for a server that"
+                            + " only other machines join (default: simulated).")
+    private Choice choice = Choice.SIMULATED;
+
+    @Option(
+            names = "--cluster-cidr",
+            paramLabel = "CIDR",
+            description = "The addresses of real pods; each node gets a /24 (default: " + PodRanges.USUAL + ").")
+    private String range = PodRanges.USUAL;
+
+    @Mixin
+    private AgentFlags agent = new AgentFlags();
+
+    private @Nullable NodeSettings node;
+
+    public boolean isReal() {
+        return choice != Choice.SIMULATED;
+    }
+
+    /**
+     * Checks the options and the machine, and returns the controllers that real nodes need.
+     *
+     * @param balancing whether LoadBalancers and Ingresses are served
+     */
+    public List<Controller> controllers(Path data, Reach reach, int port, boolean balancing) {
+        refuse(isReal(), "--nodes", "is for --runtime simulated");
+        refuse(!isReal(), "--cluster-cidr", "needs --runtime containerd or none");
+        CommandSpec.forAnnotatedObject(new AgentFlags())
+                .options()
+                .forEach(option ->
+                        refuse(choice != Choice.CONTAINERD, option.longestName(), "needs --runtime containerd"));
+        if (!isReal()) {
+            return List.of();
+        }
+        List<Controller> all = new ArrayList<>(List.of(ranges(), LocalVolumes.onNodes(), new MetricsServer()));
+        if (choice == Choice.CONTAINERD) {
+            node = agent.read(data, reach.advertised(), reach.isLocal());
+        }
+        if (balancing) {
+            all.add(new NodeBalancer(Set.copyOf(List.of(SSH, port, AgentFlags.KUBELET_PORT))));
+        }
+        if (balancing && node != null) {
+            all.add(IngressController.onNode(node.address()));
+        }
+        return all;
+    }
+
+    /**
+     * Starts this machine's node beside the server, if it has one.
+     *
+     * @param failed is told why the node cannot go on
+     * @return what stops the agent, but no pod
+     */
+    public Runnable startNode(Path administrator, PrintWriter out, Consumer<RuntimeException> failed) {
+        NodeSettings settings = node;
+        return settings == null
+                ? () -> {}
+                : NodeCommand.inBackground(() -> run(settings, Access.read(administrator), out), failed);
+    }
+
+    private static void run(NodeSettings settings, Access administrator, PrintWriter out)
+            throws InterruptedException, IOException {
+        try (Closeable _ = NodeMachine.lock(settings.directory())) {
+            try (Api api = new Api(administrator)) {
+                NodeRights.grantToNodes(api);
+            }
+            NodeIdentity identity = new NodeIdentity(settings.directory(), settings.name());
+            new NodeAgent(settings, identity, () -> NodeCommand.sayReady(out, settings))
+                    .run(identity.join(administrator, Instant.now()));
+        }
+    }
+
+    private Controller ranges() {
+        try {
+            return new PodRanges(range);
+        } catch (IllegalArgumentException e) {
+            throw new Problem("--cluster-cidr " + e.getMessage(), e);
+        }
+    }
+
+    private void refuse(boolean wrong, String option, String why) {
+        if (wrong && spec.commandLine().getParseResult().hasMatchedOption(option)) {
+            throw new ParameterException(spec.commandLine(), option + " " + why);
+        }
+    }
+}

@@ -1,0 +1,53 @@
+package io.davit.app.up.flags;
+
+import io.davit.apiserver.security.Authenticator;
+import io.davit.apiserver.security.RememberedTokens;
+import io.davit.apiserver.security.WebhookTokens;
+import io.davit.apiserver.webhook.WebhookTarget;
+import io.davit.app.cli.Problem;
+import io.davit.app.cli.TimeFlag;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** Another server that knows whose tokens are. */
+final class TokenWebhookOptions {
+
+    @Option(
+            names = "--authentication-token-webhook-config-file",
+            paramLabel = "FILE",
+            description = "A kubeconfig that names a server to be asked whose tokens are.")
+    private @Nullable Path file;
+
+    @Option(
+            names = "--authentication-token-webhook-cache-ttl",
+            paramLabel = "TIME",
+            description = "How long its answers are remembered (default: 2m).")
+    private String remembered = "2m";
+
+    @Option(
+            names = "--authentication-token-webhook-version",
+            paramLabel = "VERSION",
+            description = "The version of authentication.k8s.io that it speaks: v1 or v1beta1 (default: v1beta1).")
+    private String version = "v1beta1";
+
+    List<Authenticator> authenticators() {
+        if (file == null) {
+            return List.of();
+        }
+        if (!List.of("v1", "v1beta1").contains(version)) {
+            throw new Problem("--authentication-token-webhook-version must be v1 or v1beta1, not " + version);
+        }
+        WebhookTarget target = WebhookFile.read("--authentication-token-webhook-config-file", file);
+        if (!target.server().getScheme().equals("https")) {
+            throw new Problem(
+                    "the server in " + file + " would get tokens in plain text: its URL must begin with https");
+        }
+        WebhookTokens webhook = new WebhookTokens(target, version);
+        Duration time = TimeFlag.read("--authentication-token-webhook-cache-ttl", remembered);
+        return List.of(new RememberedTokens(webhook, time, time, Clock.systemUTC()));
+    }
+}

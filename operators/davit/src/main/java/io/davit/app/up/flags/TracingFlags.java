@@ -1,0 +1,34 @@
+package io.davit.app.up.flags;
+
+import io.davit.apiserver.configuration.ConfigurationException;
+import io.davit.apiserver.files.SavedText;
+import io.davit.apiserver.tracing.TracingConfiguration;
+import io.davit.apiserver.tracing.TracingSettings;
+import io.davit.app.cli.Problem;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The option of {@code davit up} that says who is told what requests took. It is kube-apiserver's. */
+public final class TracingFlags {
+
+    @Option(
+            names = "--tracing-config-file",
+            paramLabel = "FILE",
+            description = "Sends traces to an OpenTelemetry collector: a TracingConfiguration.")
+    private @Nullable Path file;
+
+    /** Null when nobody is told. */
+    public @Nullable TracingSettings read() {
+        Path configuration = file;
+        if (configuration == null) {
+            return null;
+        }
+        String name = "the tracing configuration";
+        try {
+            return TracingConfiguration.parse(SavedText.read(name, configuration));
+        } catch (ConfigurationException e) {
+            throw new Problem(name + " " + configuration + " cannot be used: " + e.getMessage(), e);
+        }
+    }
+}

@@ -1,0 +1,226 @@
+package io.davit.app.audit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.davit.app.Davit;
+import io.davit.app.client.Access;
+import io.davit.app.client.Api;
+import io.davit.app.server.Launch;
+import io.davit.app.server.LaunchTest;
+import io.davit.kinds.codec.YamlBody;
+import io.davit.model.json.Json;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+class AuditCommandTest {
+
+    private static final Path FIXTURES = Path.of("src/test/resources/io/davit/app/audit");
+
+    @TempDir
+    static Path temp;
+
+    private static Launch broken;
+
+    private record Run(int code, String out, String err) {
+
+        List<String> withStatus(String status) {
+            return Json.parse(out)
+                    .path("points")
+                    .valueStream()
+                    .filter(point -> point.path("status").asString().equals(status))
+                    .map(point -> point.path("id").asString())
+                    .toList();
+        }
+    }
+
+    @BeforeAll
+    static void start() throws Exception {
+        broken = cluster("broken");
+    }
+
+    @AfterAll
+    static void stop() {
+        broken.close();
+    }
+
+    @Test
+    void findsEveryBrokenPointThatObjectsShowAndAsksAboutTheRest() {
+        Run run = audit(broken.kubeconfig(), "-o", "json");
+
+        assertThat(run.code()).as(run.err()).isEqualTo(1);
+        assertThat(run.withStatus("pass")).isEmpty();
+        assertThat(run.withStatus("question"))
+                .containsExactly(
+                        "tracing",
+                        "recovery-plan",
+                        "cluster-autoscaling",
+                        "external-dns",
+                        "service-mesh",
+                        "storage-performance",
+                        "upgrade-plan",
+                        "upgrade-trial",
+                        "declarative-management",
+                        "version-kubectl");
+        assertThat(run.withStatus("fail")).hasSize(38);
+        assertThat(ProductionAudit.points().stream().filter(id -> !id.startsWith("version-")))
+                .hasSize(42)
+                .doesNotHaveDuplicates();
+    }
+
+    @Test
+    void namesTheObjectsAndTheCommandsThatHelp() throws IOException {
+        String report = audit(broken.kubeconfig(), "--all").out();
+        Path actual = Files.writeString(Path.of("target/broken.txt"), report.substring(report.indexOf("Availability")));
+
+        assertThat(actual).hasSameTextualContentAs(FIXTURES.resolve("broken.txt"), StandardCharsets.UTF_8);
+    }
+
+    @Test
+    void findsNothingInAClusterThatFollowsTheChecklist() throws Exception {
+        try (Launch sound = cluster("sound")) {
+            Run run = audit(sound.kubeconfig(), "-o", "json");
+
+            assertThat(run.code()).as(run.out()).isZero();
+            assertThat(run.withStatus("question"))
+                    .containsExactly(
+                            "updates",
+                            "recovery-plan",
+                            "cni",
+                            "storage-fit",
+                            "storage-performance",
+                            "upgrade-plan",
+                            "upgrade-trial",
+                            "rollback",
+                            "version-kubectl");
+            assertThat(run.withStatus("pass")).hasSize(39);
+        }
+    }
+
+    @Test
+    void writesSarif() {
+        JsonNode run =
+                Json.parse(audit(broken.kubeconfig(), "-o", "sarif").out()).at("/runs/0");
+
+        assertThat(run.at("/tool/driver/rules")
+                        .valueStream()
+                        .map(rule -> rule.path("id").asString()))
+                .containsExactlyElementsOf(ProductionAudit.points());
+        assertThat(run.path("results")
+                        .valueStream()
+                        .map(result -> String.join(
+                                " ",
+                                result.path("ruleId").asString(),
+                                result.path("kind").asString(),
+                                result.path("level").asString(),
+                                result.at("/locations/0/physicalLocation/artifactLocation/uri")
+                                        .asString())))
+                .contains("replicas fail error cluster/shop/statefulsets.apps/db", "recovery-plan review none cluster");
+    }
+
+    @Test
+    void whatTheUserMayNotReadIsUnknown() {
+        Path kubeconfig = temp.resolve("jane");
+        Run made = run(
+                "kubeconfig",
+                "--user",
+                "jane",
+                "--data",
+                temp.resolve("broken").toString(),
+                "-o",
+                kubeconfig.toString());
+        assertThat(made.code()).as(made.err()).isZero();
+
+        Run run = audit(kubeconfig, "-o", "json");
+
+        assertThat(run.code()).isEqualTo(2);
+        assertThat(run.err()).contains("the audit is incomplete");
+        assertThat(run.out()).contains("cannot list nodes: nodes is forbidden");
+        assertThat(run.withStatus("pass")).isEmpty();
+        assertThat(run.withStatus("fail")).isEmpty();
+        assertThat(run.withStatus("unknown")).hasSize(43);
+    }
+
+    @Test
+    void leavesOutPointsAndNamespaces() {
+        Run run = audit(broken.kubeconfig(), "-o", "json", "--skip", "logs,cni", "--exclude-namespaces", "shop");
+
+        assertThat(run.withStatus("skipped")).containsExactly("logs", "cni");
+        assertThat(run.withStatus("pass")).contains("replicas", "quotas", "volume-backups");
+    }
+
+    @Test
+    void refusesAnUnknownPointAndAMissingKubeconfig() {
+        Run misspelt = audit(broken.kubeconfig(), "--skip", "log");
+        Run missing = audit(temp.resolve("none"));
+
+        assertThat(misspelt.code()).isEqualTo(2);
+        assertThat(misspelt.err()).contains("there is no point \"log\"; there are control-plane-nodes,");
+        assertThat(missing.code()).isEqualTo(2);
+        assertThat(missing.err()).hasLineCount(1).contains("kubeconfig");
+    }
+
+    @Test
+    void theGuideNamesEveryPoint() {
+        assertThat(Path.of("../../src-docs/guide/production-readiness.md"))
+                .content()
+                .contains(ProductionAudit.points().stream()
+                        .map(id -> "`" + id + "`")
+                        .toList());
+    }
+
+    private static Launch cluster(String name) throws Exception {
+        Launch launch = Launch.of(LaunchTest.plan(temp.resolve(name), 0, null));
+        try (Api api = new Api(Access.read(launch.kubeconfig()))) {
+            for (String plural : List.of("backups", "restores", "etcdsnapshotschedules")) {
+                apply(api, Path.of("../../crds/manifests", plural + ".davit.io-v1.yml"));
+            }
+            apply(api, FIXTURES.resolve("definitions.yaml"));
+            apply(api, FIXTURES.resolve(name + ".yaml"));
+        }
+        return launch;
+    }
+
+    private static void apply(Api api, Path file) throws Exception {
+        for (YamlBody document : YamlBody.readAll(Files.readAllBytes(file))) {
+            ObjectNode object = (ObjectNode) document.root();
+            String version = object.path("apiVersion").asString();
+            String kind = object.path("kind").asString().toLowerCase(Locale.ROOT);
+            String namespace = object.at("/metadata/namespace").asString("");
+            String path = (version.contains("/") ? "/apis/" : "/api/") + version
+                    + (namespace.isEmpty() ? "" : "/namespaces/" + namespace) + "/"
+                    + (kind.endsWith("s") ? kind + "es" : kind.replaceAll("y$", "ie") + "s") + "/"
+                    + object.at("/metadata/name").asString();
+            for (String target : object.has("status") ? List.of(path, path + "/status") : List.of(path)) {
+                Api.Answer answer = api.apply(target, object);
+                assertThat(answer.code()).as("%s: %s", target, answer.message()).isIn(200, 201);
+            }
+        }
+    }
+
+    private static Run audit(Path kubeconfig, String... options) {
+        return run(Stream.concat(Stream.of("audit", "--kubeconfig", kubeconfig.toString()), Stream.of(options))
+                .toArray(String[]::new));
+    }
+
+    private static Run run(String... arguments) {
+        StringWriter out = new StringWriter();
+        StringWriter err = new StringWriter();
+        CommandLine davit =
+                Davit.commandLine(arguments).setOut(new PrintWriter(out, true)).setErr(new PrintWriter(err, true));
+        return new Run(davit.execute(arguments), out.toString(), err.toString());
+    }
+}

@@ -1,0 +1,151 @@
+package io.davit.app.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.davit.app.Davit;
+import io.davit.app.server.Launch;
+import io.davit.app.server.Reach;
+import io.davit.copies.location.Home;
+import io.davit.storage.compaction.CompactionSchedule;
+import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+
+class BackupCommandTest {
+
+    private static final String BACKUP = """
+            apiVersion: davit.io/v1
+            kind: Backup
+            metadata: {name: nightly, namespace: default}
+            spec: {sources: [{resources: [configmaps, secrets]}]}
+            """;
+
+    private StringWriter said = new StringWriter();
+
+    @TempDir
+    Path temp;
+
+    @Test
+    void backsUpAndReadsWhatItHasCopied() throws IOException {
+        Home home = new Home(temp.resolve("backups"), temp.resolve("backup.key"));
+        try (Launch launch = Launch.of(plan(home));
+                KubernetesClient client = new KubernetesClientBuilder()
+                        .withConfig(Config.fromKubeconfig(Files.readString(launch.kubeconfig())))
+                        .build()) {
+            String kubeconfig = launch.kubeconfig().toString();
+            client.apiextensions()
+                    .v1()
+                    .customResourceDefinitions()
+                    .withName("backups.davit.io")
+                    .waitUntilCondition(kind -> kind != null && kind.getStatus() != null, 30, TimeUnit.SECONDS);
+            client.resource(BACKUP).create();
+            client.resource(map("before")).create();
+
+            assertThat(run("now", "nightly", "--kubeconfig", kubeconfig)).isZero();
+            assertThat(said.toString()).contains("Started nightly-", "objects are restored as they were");
+            client.resource(map("after")).update();
+            assertThat(run("now", "nightly", "--kubeconfig", kubeconfig)).isZero();
+            assertThat(run("now", "weekly", "--kubeconfig", kubeconfig)).isEqualTo(1);
+            assertThat(said.toString()).contains("there is no Backup \"weekly\" in the namespace default");
+        }
+        assertThat(read("list")).isZero();
+        assertThat(said.toString().lines())
+                .hasSize(3)
+                .last()
+                .asString()
+                .startsWith("default/nightly")
+                .endsWith("yes");
+        assertThat(read("describe", "nightly")).isZero();
+        assertThat(said.toString()).containsPattern("configmaps +1\n");
+        assertThat(read("diff", "nightly")).isZero();
+        assertThat(said.toString()).contains("~ configmaps/default/greeting: data.text (after, was before)");
+        assertThat(read("verify", "nightly")).isZero();
+        String newest = newestRun();
+        damageVerifications();
+        assertThat(read("list")).isEqualTo(1);
+        assertThat(said.toString()).contains("not tried", "verifications/", "is not what was written");
+        assertThat(read("verify", "nightly")).isEqualTo(1);
+        assertThat(said.toString()).contains("the newest run of default/nightly may be damaged", "verifications/");
+        assertThat(read("verify", "nightly", newest)).isZero();
+        Path files = temp.resolve("files");
+        assertThat(read("restore", "nightly", "--to", files.toString())).isZero();
+        assertThat(files.resolve("namespaces/default/configmaps/greeting.yaml"))
+                .content()
+                .contains("text: \"after\"")
+                .doesNotContain("resourceVersion");
+        assertThat(read("describe", "weekly")).isEqualTo(1);
+        assertThat(said.toString()).contains("there is no run of default/weekly here");
+    }
+
+    private static io.fabric8.kubernetes.api.model.ConfigMap map(String text) {
+        return new ConfigMapBuilder()
+                .withNewMetadata()
+                .withNamespace("default")
+                .withName("greeting")
+                .endMetadata()
+                .addToData("text", text)
+                .build();
+    }
+
+    private String newestRun() {
+        assertThat(read("list")).isZero();
+        return said.toString().lines().skip(1).findFirst().orElseThrow().split(" +")[1];
+    }
+
+    private void damageVerifications() throws IOException {
+        try (Stream<Path> files = Files.list(temp.resolve("backups/own/verifications"))) {
+            for (Path file : files.toList()) {
+                byte[] content = Files.readAllBytes(file);
+                content[content.length / 2] ^= 1;
+                Files.write(file, content);
+            }
+        }
+    }
+
+    private Launch.Plan plan(Home home) {
+        return new Launch.Plan(
+                null,
+                true,
+                0,
+                temp.resolve("kubeconfig"),
+                CompactionSchedule.DEFAULT_KEEP,
+                List.of(),
+                home,
+                false,
+                Reach.THIS_MACHINE,
+                UnaryOperator.identity(),
+                null);
+    }
+
+    /** Without a cluster. */
+    private int read(String... words) {
+        List<String> arguments = new ArrayList<>(List.of(words));
+        arguments.addAll(List.of("--location", temp.resolve("backups/own").toString()));
+        arguments.addAll(List.of("--key-file", temp.resolve("backup.key").toString()));
+        return run(arguments.toArray(String[]::new));
+    }
+
+    private int run(String... words) {
+        said = new StringWriter();
+        CommandLine davit = Davit.commandLine();
+        davit.setOut(new PrintWriter(said, true));
+        davit.setErr(new PrintWriter(said, true));
+        List<String> arguments = new ArrayList<>(List.of("backup"));
+        arguments.addAll(List.of(words));
+        return davit.execute(arguments.toArray(String[]::new));
+    }
+}

@@ -1,0 +1,218 @@
+package io.davit.app.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.davit.app.server.Launch;
+import io.davit.app.server.Reach;
+import io.davit.copies.location.Home;
+import io.davit.repository.Repository;
+import io.davit.repository.blobstore.DirectoryPlace;
+import io.davit.repository.crypto.Key;
+import io.davit.storage.compaction.CompactionSchedule;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.dsl.Resource;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.util.FileSystemUtils;
+
+/** Two clusters use one location, and the second is restored from the first. */
+@Tag("e2e")
+class RehearsalTest {
+
+    private static final String BACKUP = "Backup";
+    private static final String SCHEDULE = "EtcdSnapshotSchedule";
+
+    @TempDir
+    Path temp;
+
+    @Test
+    void aRestoredClusterExpiresNothingUntilItTakesOver() throws IOException {
+        try (Cluster production = new Cluster("production");
+                Cluster rehearsal = new Cluster("rehearsal")) {
+            production.create(BACKUP, "all", "{source: default, retention: 1}");
+            production.create(SCHEDULE, "all", "{schedule: '0 3 29 2 *', retention: 1}");
+            production.await(SCHEDULE, "all", "lastVerifiedTime");
+            production.finish("BackupRun", "of-production", "{backupRef: {name: all}}");
+            List<String> ofProduction = runsOf(production);
+            assertThat(ofProduction).hasSize(2);
+
+            rehearsal.finish(
+                    "Restore", "trial", "{backup: all, resources: [backups.davit.io, etcdsnapshotschedules.davit.io]}");
+            assertThat(rehearsal.isSuspended(BACKUP)).isTrue();
+            assertThat(rehearsal.isSuspended(SCHEDULE)).isTrue();
+
+            rehearsal.finish("BackupRun", "of-rehearsal", "{backupRef: {name: all}}");
+            rehearsal.finish("EtcdSnapshot", "of-rehearsal", "{scheduleRef: {name: all}}");
+            for (String kind : List.of(BACKUP, SCHEDULE)) {
+                rehearsal.await(kind, "all", "{by: %s, from: [%s]}".formatted(rehearsal.uid(), production.uid()));
+            }
+            assertThat(runsOf(production)).isEqualTo(ofProduction);
+
+            production.resource(BACKUP, "all").delete();
+            production.finish("Restore", "own", "{backup: all, resources: [backups.davit.io]}");
+            production.await("Restore", "own", "run=of-production");
+            assertThat(production.isSuspended(BACKUP)).isFalse();
+
+            for (String kind : List.of(BACKUP, SCHEDULE)) {
+                rehearsal
+                        .resource(kind, "all")
+                        .patch(
+                                PatchContext.of(PatchType.JSON_MERGE),
+                                "{\"spec\": {\"takeover\": {\"by\": \"%s\", \"from\": [\"%s\"]}}}"
+                                        .formatted(rehearsal.uid(), production.uid()));
+            }
+            Awaitility.await()
+                    .atMost(30, TimeUnit.SECONDS)
+                    .until(() -> runsOf(production).isEmpty());
+            assertThat(runsOf(rehearsal)).containsExactly("of-rehearsal", "of-rehearsal");
+            for (String kind : List.of(BACKUP, SCHEDULE)) {
+                rehearsal.await(kind, "all", status -> !status.contains("ForeignRuns"));
+            }
+            restoresFromAReadOnlyLocation(rehearsal);
+        }
+    }
+
+    private void restoresFromAReadOnlyLocation(Cluster cluster) throws IOException {
+        Path fixture = Path.of("../backup-support/repository/src/test/resources/releases/1271ef77");
+        Path archive = temp.resolve("backups/namespaces/default/archive");
+        FileSystemUtils.copyRecursively(fixture.resolve("repository"), archive);
+        cluster.client
+                .resource("""
+                apiVersion: v1
+                kind: Secret
+                metadata: {name: davit-backup-key, namespace: default}
+                data: {key: %s}
+                """.formatted(
+                                Files.readString(fixture.resolve("backup.key")).strip()))
+                .create();
+        cluster.create("BackupLocation", "archive", "{directory: {path: archive}, readOnly: true}");
+        cluster.await("BackupLocation", "archive", "runs=2");
+        cluster.finish(
+                "Restore", "old", "{backup: shop/nightly, locationRef: {name: archive}, resources: [configmaps]}");
+        assertThat(cluster.client
+                        .configMaps()
+                        .inNamespace("shop")
+                        .withName("settings")
+                        .get()
+                        .getData())
+                .containsEntry("currency", "EUR");
+
+        cluster.create(BACKUP, "denied", "{source: default, retention: 1, locationRef: {name: archive}}");
+        cluster.create("BackupRun", "denied", "{backupRef: {name: denied}}");
+        cluster.await("BackupRun", "denied", "failed: BackupLocation archive is read-only");
+        assertThat(new DirectoryPlace(archive).list(""))
+                .isEqualTo(new DirectoryPlace(fixture.resolve("repository")).list(""));
+    }
+
+    private List<String> runsOf(Cluster cluster) throws IOException {
+        String uid = cluster.uid();
+        try (Repository repository = Repository.openExisting(
+                new DirectoryPlace(temp.resolve("backups/own")),
+                Key.of(Files.readAllBytes(temp.resolve("backup.key"))),
+                InstantSource.system())) {
+            return repository.runs().stream()
+                    .filter(run -> run.cluster().orElseThrow().equals(uid))
+                    .map(run -> run.id().name())
+                    .toList();
+        }
+    }
+
+    private final class Cluster implements AutoCloseable {
+        private final Launch launch;
+        private final KubernetesClient client;
+
+        Cluster(String name) throws IOException {
+            launch = Launch.of(new Launch.Plan(
+                    temp.resolve(name),
+                    false,
+                    0,
+                    null,
+                    CompactionSchedule.DEFAULT_KEEP,
+                    List.of(),
+                    new Home(temp.resolve("backups"), temp.resolve("backup.key")),
+                    false,
+                    Reach.THIS_MACHINE,
+                    UnaryOperator.identity(),
+                    null));
+            client = new KubernetesClientBuilder()
+                    .withConfig(Config.fromKubeconfig(Files.readString(launch.kubeconfig())))
+                    .build();
+            Awaitility.await()
+                    .atMost(30, TimeUnit.SECONDS)
+                    .ignoreExceptions()
+                    .until(() -> client.getApiResources("davit.io/v1").getResources().stream()
+                            .map(resource -> resource.getKind())
+                            .toList()
+                            .containsAll(List.of(
+                                    BACKUP, SCHEDULE, "BackupRun", "BackupLocation", "Restore", "EtcdSnapshot")));
+        }
+
+        String uid() {
+            return client.namespaces()
+                    .withName("kube-system")
+                    .get()
+                    .getMetadata()
+                    .getUid();
+        }
+
+        Resource<GenericKubernetesResource> resource(String kind, String name) {
+            return client.genericKubernetesResources("davit.io/v1", kind)
+                    .inNamespace("default")
+                    .withName(name);
+        }
+
+        boolean isSuspended(String kind) {
+            return resource(kind, "all").get().<Boolean>get("spec", "suspend");
+        }
+
+        void create(String kind, String name, String spec) {
+            client.resource("""
+                    apiVersion: davit.io/v1
+                    kind: %s
+                    metadata: {name: %s, namespace: default}
+                    spec: %s
+                    """.formatted(kind, name, spec)).create();
+        }
+
+        void finish(String kind, String name, String spec) {
+            create(kind, name, spec);
+            await(kind, name, "completionTime");
+        }
+
+        void await(String kind, String name, String text) {
+            await(kind, name, status -> status.contains(text));
+        }
+
+        void await(String kind, String name, Predicate<String> status) {
+            Awaitility.await()
+                    .atMost(60, TimeUnit.SECONDS)
+                    .until(
+                            () -> String.valueOf(resource(kind, name)
+                                    .get()
+                                    .getAdditionalProperties()
+                                    .get("status")),
+                            status);
+        }
+
+        @Override
+        public void close() {
+            client.close();
+            launch.close();
+        }
+    }
+}

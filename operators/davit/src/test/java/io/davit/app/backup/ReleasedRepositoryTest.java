@@ -1,0 +1,186 @@
+package io.davit.app.backup;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
+import io.davit.app.Davit;
+import io.davit.pki.Credential;
+import io.davit.pki.HostNames;
+import io.davit.pki.Keyring;
+import io.davit.pki.Pem;
+import io.davit.repository.blobstore.DirectoryPlace;
+import io.davit.repository.blobstore.Place;
+import io.davit.snapshot.EtcdDatabase;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.Certificate;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.util.FileSystemUtils;
+import picocli.CommandLine;
+
+/** The commands read a repository that release 1271ef77 wrote, from a directory and from S3. */
+class ReleasedRepositoryTest {
+
+    private static final Path FIXTURE = Path.of("../backup-support/repository/src/test/resources/releases/1271ef77");
+
+    private final List<String> requests = new CopyOnWriteArrayList<>();
+    private StringWriter said = new StringWriter();
+
+    @TempDir
+    Path temp;
+
+    @BeforeEach
+    void copyFixture() throws IOException {
+        FileSystemUtils.copyRecursively(FIXTURE, temp);
+    }
+
+    @Test
+    void verifiesAndRestoresObjectsAndVolumeData() {
+        assertThat(local("backup", "verify", "shop/nightly")).as("%s", said).isZero();
+        assertThat(said.toString()).contains("shop/nightly/nightly-1 is good: 6 objects");
+
+        Path files = temp.resolve("files");
+        assertThat(local("backup", "restore", "shop/nightly", "--to", files.toString()))
+                .as("%s", said)
+                .isZero();
+        assertThat(files.resolve("namespaces/shop/configmaps/settings.yaml"))
+                .content()
+                .contains("currency: \"EUR\"");
+        assertThat(files.resolve("namespaces/shop/secrets/login.yaml"))
+                .content()
+                .contains("user: \"amFuZQ==\"");
+        assertThat(files.resolve("volumes/shop/uploads/data"))
+                .hasDigest("SHA-256", "ea215997754f0444f48dd37afdcf7f8388ccbce2f5d18edd3455ba57f1a5b01d");
+    }
+
+    @Test
+    void restoresAnEtcdSnapshotWithItsChanges() throws IOException {
+        Path data = temp.resolve("etcd");
+        assertThat(local("etcd", "restore", "--data-dir", data.toString()))
+                .as("%s", said)
+                .isZero();
+        assertThat(said.toString()).contains("Restored revision 5");
+        try (EtcdDatabase restored = EtcdDatabase.open(data.resolve("member/snap/db"))) {
+            assertThat(restored.get("kept").orElseThrow().value())
+                    .asString(UTF_8)
+                    .isEqualTo("2");
+            assertThat(restored.get("gone")).isEmpty();
+        }
+    }
+
+    @Test
+    void opensABucketWithAPrivateCaAndAProfile() throws IOException, GeneralSecurityException {
+        Keyring keyring = Keyring.inMemory(HostNames.ofApiServer("10.0.0.1"), Clock.systemUTC());
+        Path ca = Files.writeString(temp.resolve("ca.pem"), Pem.certificates(List.of(keyring.authority())));
+        Path config = Files.writeString(temp.resolve("config"), """
+                [profile davit-test]
+                aws_access_key_id = test
+                aws_secret_access_key = test-secret
+                aws_session_token = test-token
+                """);
+        HttpsServer server = serve(keyring.serving());
+        System.setProperty("aws.configFile", config.toString());
+        try {
+            for (String command : List.of("backup", "etcd")) {
+                String flags =
+                        " list --location s3://bucket//west --region eu-north-1 --profile davit-test --endpoint https://127.0.0.1:"
+                                + server.getAddress().getPort();
+                assertThat(run(
+                                List.of((command + flags).split(" ")),
+                                "--ca-bundle",
+                                ca.toString(),
+                                "--key-file",
+                                temp.resolve("backup.key").toString()))
+                        .as("%s", said)
+                        .isZero();
+                assertThat(said.toString()).contains(command.equals("etcd") ? "hourly-1" : "nightly-1");
+            }
+        } finally {
+            System.clearProperty("aws.configFile");
+            server.stop(0);
+        }
+        assertThat(requests)
+                .isNotEmpty()
+                .allSatisfy(request -> assertThat(request).contains("/eu-north-1/s3/", "test-token"));
+    }
+
+    @Test
+    void rejectsTwoKindsOfKey() {
+        assertThat(local("backup", "list", "--kms-endpoint", "unix://" + temp.resolve("kms.sock")))
+                .isOne();
+        assertThat(said.toString()).contains("omit --key-file");
+    }
+
+    private HttpsServer serve(Credential credential) throws IOException, GeneralSecurityException {
+        KeyStore keys = KeyStore.getInstance("PKCS12");
+        keys.load(null, null);
+        keys.setKeyEntry("s3", credential.key(), new char[0], credential.chain().toArray(Certificate[]::new));
+        KeyManagerFactory managers = KeyManagerFactory.getInstance("PKIX");
+        managers.init(keys, new char[0]);
+        SSLContext tls = SSLContext.getInstance("TLS");
+        tls.init(managers.getKeyManagers(), null, null);
+        HttpsServer server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.setHttpsConfigurator(new HttpsConfigurator(tls));
+        server.createContext("/bucket", this::respond);
+        server.start();
+        return server;
+    }
+
+    /** Serves the repository under the prefix {@code west}. */
+    private void respond(HttpExchange exchange) throws IOException {
+        requests.add(exchange.getRequestHeaders().entrySet().toString());
+        Place place = new DirectoryPlace(temp.resolve("repository"));
+        String query = exchange.getRequestURI().getQuery();
+        byte[] body = query == null
+                ? place.read(exchange.getRequestURI().getPath().replace("/bucket/west/", ""))
+                : place.list("").stream()
+                        .filter(file ->
+                                ("west/" + file.name()).startsWith(query.replaceFirst(".*prefix=([^&]*).*", "$1")))
+                        .map(file -> "<Contents><Key>west/%s</Key><Size>%d</Size></Contents>"
+                                .formatted(file.name(), file.size()))
+                        .collect(Collectors.joining("", "<ListBucketResult>", "</ListBucketResult>"))
+                        .getBytes(UTF_8);
+        try (exchange) {
+            exchange.sendResponseHeaders(200, body.length);
+            exchange.getResponseBody().write(body);
+        }
+    }
+
+    private int local(String... words) {
+        return run(
+                List.of(words),
+                "--location",
+                temp.resolve("repository").toString(),
+                "--key-file",
+                temp.resolve("backup.key").toString());
+    }
+
+    private int run(List<String> words, String... more) {
+        said = new StringWriter();
+        CommandLine davit = Davit.commandLine();
+        davit.setOut(new PrintWriter(said, true));
+        davit.setErr(new PrintWriter(said, true));
+        List<String> arguments = new ArrayList<>(words);
+        arguments.addAll(List.of(more));
+        return davit.execute(arguments.toArray(String[]::new));
+    }
+}

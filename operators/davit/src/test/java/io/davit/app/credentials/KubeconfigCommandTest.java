@@ -1,0 +1,139 @@
+package io.davit.app.credentials;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.davit.app.Davit;
+import io.davit.app.client.Access;
+import io.davit.app.client.Api;
+import io.davit.app.server.Launch;
+import io.davit.app.server.LaunchTest;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class KubeconfigCommandTest {
+
+    private static final String PODS = "/api/v1/namespaces/%s/pods";
+
+    private Path temp;
+    private Launch launch;
+    private String said = "";
+
+    @BeforeAll
+    void start(@TempDir Path directory) {
+        temp = directory;
+        launch = Launch.of(LaunchTest.plan(temp.resolve("data"), 0, null));
+    }
+
+    @AfterAll
+    void stop() {
+        launch.close();
+    }
+
+    @Test
+    void letsSomebodyInForWhatHerRoleAllows() {
+        assertThat(run("--user", "jane", "--role", "cluster-admin", "--namespace", "default"))
+                .as(said)
+                .isZero();
+
+        assertThat(said)
+                .contains("jane may do what the ClusterRole \"cluster-admin\" allows, in the namespace \"default\"");
+        assertThat(said).contains("export KUBECONFIG=" + file());
+        try (Api asJane = new Api(Access.read(file()))) {
+            assertThat(asJane.get(PODS.formatted("default")).code()).isEqualTo(200);
+            assertThat(asJane.get(PODS.formatted("kube-system")).message())
+                    .startsWith("pods is forbidden: User \"jane\"");
+        }
+        assertThat(run("--user", "jane", "--role", "cluster-admin", "--namespace", "default"))
+                .as("again: " + said)
+                .isZero();
+    }
+
+    @Test
+    void groupsCountWithoutARole() {
+        assertThat(run("--user", "root", "--group", "system:masters", "--group", "ops"))
+                .as(said)
+                .isZero();
+
+        try (Api asRoot = new Api(Access.read(file()))) {
+            assertThat(asRoot.get(PODS.formatted("kube-system")).code()).isEqualTo(200);
+        }
+    }
+
+    @Test
+    void aRoleThatIsNotThereWritesNothing() {
+        assertThat(run("--user", "eve", "--role", "edti")).isEqualTo(1);
+        assertThat(said).contains("there is no ClusterRole \"edti\" on " + launch.address());
+        assertThat(run("--user", "eve", "--role", "edti", "-n", "default")).isEqualTo(1);
+        assertThat(said)
+                .contains("neither a ClusterRole \"edti\" nor a Role of this name in the namespace \"default\"");
+        assertThat(file()).doesNotExist();
+    }
+
+    @Test
+    void saysWhatIsMissing() throws IOException {
+        Path nothing = temp.resolve("nothing");
+        assertThat(davit("kubeconfig", "--user", "eve", "--data", nothing.toString()))
+                .isEqualTo(1);
+        assertThat(said).contains("there are no certificates in " + nothing.resolve("pki") + ": ./davit up makes them");
+
+        Path other = temp.resolve("other");
+        Launch.of(LaunchTest.plan(other, 0, null)).close();
+        Path its = other.resolve("kubeconfig");
+        assertThat(run("--user", "eve", "--kubeconfig", its.toString())).isEqualTo(1);
+        assertThat(said).contains("is for another server than");
+        assertThat(davit("kubeconfig", "--user", "eve", "--role", "edit", "--data", other.toString()))
+                .isEqualTo(1);
+        assertThat(said).contains("cannot reach https://127.0.0.1:").contains("is it running?");
+        assertThat(Files.exists(file())).isFalse();
+    }
+
+    @Test
+    void certificatesAreShownAndRenewed() {
+        String data = temp.resolve("data").toString();
+        assertThat(davit("certs", "list", "--data", data)).as(said).isZero();
+        assertThat(said.lines().map(line -> line.split(" ")[0]))
+                .containsExactly("NAME", "ca", "apiserver", "admin", "front-proxy-ca");
+        assertThat(said).contains("kubernetes-admin", "364 days");
+
+        assertThat(davit("certs", "renew", "admin", "--data", data)).as(said).isZero();
+        assertThat(said).contains("kubernetes-admin").doesNotContain("kube-apiserver");
+    }
+
+    private Path file() {
+        return temp.resolve("written");
+    }
+
+    private int run(String... options) {
+        List<String> line = new ArrayList<>(
+                List.of("kubeconfig", "--data", temp.resolve("data").toString()));
+        line.addAll(List.of("--out", file().toString()));
+        line.addAll(List.of(options));
+        try {
+            Files.deleteIfExists(file());
+        } catch (IOException e) {
+            throw new IllegalStateException(e);
+        }
+        return davit(line.toArray(String[]::new));
+    }
+
+    private int davit(String... line) {
+        StringWriter out = new StringWriter();
+        var davit = Davit.commandLine();
+        davit.setOut(new PrintWriter(out));
+        davit.setErr(new PrintWriter(out));
+        int code = davit.execute(line);
+        said = out.toString();
+        return code;
+    }
+}

@@ -1,0 +1,202 @@
+package io.davit.app.etcd;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.davit.app.Davit;
+import io.davit.etcd.copy.RecoveryPoints;
+import io.davit.etcd.copy.RecoveryTarget;
+import io.davit.etcd.datadir.RevisionHash;
+import io.davit.etcd.member.Hashed;
+import io.davit.model.json.Json;
+import io.davit.repository.Repository;
+import io.davit.repository.blobstore.DirectoryPlace;
+import io.davit.repository.crypto.Key;
+import io.davit.repository.run.RunId;
+import io.davit.repository.run.RunWriter;
+import io.davit.repository.run.Verification;
+import io.davit.snapshot.EtcdDatabase;
+import io.davit.storage.Archive;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+import tools.jackson.databind.node.ObjectNode;
+
+class EtcdCommandTest {
+
+    private static final Path RECORDED =
+            Path.of("../../framework/storage/etcd-file/src/test/resources/io/davit/snapshot/etcd-3.6.db.gz");
+
+    private final StringWriter said = new StringWriter();
+    private long revision;
+
+    @TempDir
+    private Path temp;
+
+    @BeforeEach
+    void keepASnapshot() throws IOException {
+        Path file = temp.resolve("snapshot");
+        try (InputStream recorded = new GZIPInputStream(Files.newInputStream(RECORDED))) {
+            Files.copy(recorded, file);
+        }
+        try (EtcdDatabase snapshot = EtcdDatabase.open(file)) {
+            revision = snapshot.revision();
+        }
+        byte[] key = Key.random();
+        Files.write(temp.resolve("key"), key);
+        RunId id = new RunId("shop/etcd/main", "first");
+        try (Repository repository = Repository.open(
+                        new DirectoryPlace(temp.resolve("copies")),
+                        Key.of(key),
+                        InstantSource.fixed(Instant.parse("2026-03-01T12:00:00.5Z")));
+                RunWriter writer = repository.begin(id);
+                InputStream content = Files.newInputStream(file)) {
+            writer.add("snapshot.db", content);
+            ObjectNode facts = Json.object();
+            facts.putObject("etcd").put("revision", revision);
+            writer.commit(facts);
+            repository.add(id, new Verification(Instant.now(), true, 1, "restored"));
+        }
+    }
+
+    private int run(String... arguments) {
+        said.getBuffer().setLength(0);
+        List<String> all = new ArrayList<>(List.of("etcd"));
+        all.addAll(List.of(arguments));
+        all.addAll(List.of(
+                "--location",
+                temp.resolve("copies").toString(),
+                "--key-file",
+                temp.resolve("key").toString()));
+        CommandLine command = Davit.commandLine();
+        command.setOut(new PrintWriter(said));
+        command.setErr(new PrintWriter(said));
+        return command.execute(all.toArray(String[]::new));
+    }
+
+    @Test
+    void listsAndRestoresWithoutACluster() {
+        assertThat(run("list")).isZero();
+        assertThat(said.toString().lines())
+                .last()
+                .asString()
+                .startsWith("shop/main")
+                .endsWith("yes");
+
+        String data = temp.resolve("data").toString();
+        assertThat(run("restore", "--data-dir", data)).as(said.toString()).isZero();
+        assertThat(said.toString())
+                .contains("Restored revision " + revision + " from shop/main first into " + data)
+                .contains("goes on from revision " + (revision + 1_000_000_000));
+        assertThat(temp.resolve("data/member/snap/db")).isNotEmptyFile();
+        assertThat(run("restore", "--data-dir", data)).isEqualTo(1);
+        assertThat(said.toString()).contains("is there already: stop etcd and move it away");
+    }
+
+    /** Replaces the repository with one that release 1271ef77 wrote: a snapshot of revision 2, and changes up to 7. */
+    private void useEarlierRelease() throws IOException {
+        Archive.delete(temp.resolve("copies"));
+        Files.write(temp.resolve("key"), new byte[32]);
+        try (ZipInputStream zip =
+                new ZipInputStream(Objects.requireNonNull(getClass().getResourceAsStream("etcd-1271ef77.zip")))) {
+            for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
+                Path file = temp.resolve("copies").resolve(entry.getName());
+                if (!entry.isDirectory()) {
+                    Files.createDirectories(file.getParent());
+                    Files.copy(zip, file);
+                }
+            }
+        }
+    }
+
+    @Test
+    void restoresTheChangesOfAnEarlierReleaseButNotByTime() throws IOException {
+        useEarlierRelease();
+        String data = temp.resolve("data").toString();
+
+        assertThat(run("restore", "--data-dir", data)).as(said.toString()).isZero();
+        try (EtcdDatabase restored = EtcdDatabase.open(temp.resolve("data/member/snap/db"))) {
+            Hashed original = new Hashed(7, -1, 1750484124);
+            assertThat(RevisionHash.of(restored, original).hash()).isEqualTo(original.hash());
+        }
+        try (Repository repository = Repository.openExisting(
+                new DirectoryPlace(temp.resolve("copies")), Key.of(new byte[32]), InstantSource.system())) {
+            Instant later = repository.runs().getFirst().started().plusSeconds(3600);
+            assertThatThrownBy(() -> new RecoveryPoints(repository, "shop/etcd/main")
+                            .find(new RecoveryTarget(null, null, later), later))
+                    .hasMessageContaining("not recorded when the changes after revision 2");
+        }
+    }
+
+    @Test
+    void restoresLessThanWasRecordedOnlyOnRequest() throws IOException {
+        useEarlierRelease();
+        Path link = temp.resolve("copies/journals/adf10c530515f7af-b92f6e68ed294c43-0000000000000006");
+        byte[] content = Files.readAllBytes(link);
+        content[content.length - 1] ^= 1;
+        Files.write(link, content);
+        String data = temp.resolve("data").toString();
+
+        assertThat(run("restore", "--data-dir", data)).isEqualTo(1);
+        assertThat(said.toString()).contains("are damaged", link.toString(), "The last intact revision is 6");
+        assertThat(temp.resolve("data")).doesNotExist();
+        assertThat(run("list")).isZero();
+        assertThat(said.toString()).contains("Warning: shop/main first: the changes after revision 6 are damaged");
+        assertThat(run("restore", "--data-dir", data, "--to-revision", "6")).isZero();
+        assertThat(said.toString()).contains("Restored revision 6");
+    }
+
+    @Test
+    void restoresAtTheEarliestTimeThatItLists() {
+        String data = temp.resolve("data").toString();
+        assertThat(run("list")).isZero();
+        assertThat(said.toString()).containsPattern("UP TO +EARLIEST +LATEST");
+        Instant earliest = Instant.parse(said.toString().lines().toList().get(1).split(" +", -1)[5]);
+
+        assertThat(run(
+                        "restore",
+                        "--data-dir",
+                        data,
+                        "--to-time",
+                        earliest.minusSeconds(1).toString()))
+                .isEqualTo(1);
+        assertThat(said.toString()).contains("no verified snapshot at or before");
+        assertThat(run("restore", "--data-dir", data, "--to-time", "2026-03-01T12:00"))
+                .isEqualTo(2);
+        assertThat(said.toString()).contains("must be a time with its zone");
+        assertThat(run("restore", "--data-dir", data, "--to-time", earliest.toString(), "--to-revision", "1"))
+                .isEqualTo(2);
+        assertThat(run("restore", "--data-dir", data, "--to-time", earliest.toString()))
+                .as(said.toString())
+                .isZero();
+    }
+
+    @Test
+    void tellsWhatDoesNotFit() {
+        String data = temp.resolve("data").toString();
+        assertThat(run("restore", "other", "--data-dir", data)).isEqualTo(1);
+        assertThat(said.toString()).contains("there are no snapshots of default/other here");
+        assertThat(run("restore", "--data-dir", data, "--initial-cluster", "m1=10.0.0.1"))
+                .isEqualTo(1);
+        assertThat(said.toString()).contains("'m1=10.0.0.1' names no member: write NAME=URL");
+        assertThat(run("restore", "--data-dir", data, "--to-revision", "1")).isEqualTo(1);
+        assertThat(said.toString()).contains("shop/main has no verified snapshot at or before revision 1");
+        assertThat(run("restore", "--data-dir", data, "--bump-revision", "0")).isEqualTo(2);
+        assertThat(temp.resolve("data")).doesNotExist();
+    }
+}

@@ -1,0 +1,255 @@
+package io.davit.app.explain;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.davit.app.Davit;
+import io.davit.app.server.Launch;
+import io.davit.app.server.Reach;
+import io.davit.controllers.ControlPlane;
+import io.davit.node.Nodes;
+import io.davit.node.simulation.SimulatedRuntime;
+import io.davit.operator.runtime.controller.Controller;
+import io.davit.scheduler.Scheduler;
+import io.davit.storage.compaction.CompactionSchedule;
+import io.fabric8.kubernetes.api.model.Event;
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+
+/** What usually goes wrong in a cluster, made on purpose: Events and {@code davit explain} name the cause. */
+@Tag("e2e")
+class SymptomsTest {
+
+    private static final String OBJECTS = """
+            apiVersion: v1
+            kind: Pod
+            metadata: {name: large}
+            spec: {containers: [{name: app, image: app, resources: {requests: {cpu: 1k}}}]}
+            ---
+            apiVersion: v1
+            kind: Pod
+            metadata: {name: picky}
+            spec: {nodeSelector: {disk: fast}, containers: [{name: app, image: app}]}
+            ---
+            apiVersion: v1
+            kind: Pod
+            metadata: {name: unbound}
+            spec:
+              containers: [{name: app, image: app}]
+              volumes: [{name: data, persistentVolumeClaim: {claimName: unknown}}]
+            ---
+            apiVersion: v1
+            kind: PersistentVolumeClaim
+            metadata: {name: unknown}
+            spec: {storageClassName: none, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+            ---
+            apiVersion: storage.k8s.io/v1
+            kind: StorageClass
+            metadata: {name: broken}
+            provisioner: storage.example.com
+            ---
+            apiVersion: v1
+            kind: PersistentVolumeClaim
+            metadata: {name: stuck}
+            spec: {storageClassName: broken, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+            ---
+            apiVersion: v1
+            kind: Pod
+            metadata: {name: failing}
+            spec: {containers: [{name: app, image: busybox, command: [sh, -c, "echo no configuration; exit 3"]}]}
+            ---
+            apiVersion: v1
+            kind: Pod
+            metadata: {name: greedy, annotations: {simulated.davit.io/memory: 200Mi}}
+            spec: {containers: [{name: app, image: app, resources: {limits: {memory: 100Mi}}}]}
+            ---
+            apiVersion: v1
+            kind: Pod
+            metadata: {name: web, labels: {app: web}}
+            spec: {containers: [{name: app, image: app, ports: [{containerPort: 80}]}]}
+            ---
+            apiVersion: v1
+            kind: Service
+            metadata: {name: web}
+            spec: {selector: {app: web}, ports: [{port: 80}]}
+            ---
+            apiVersion: v1
+            kind: Service
+            metadata: {name: mislabelled}
+            spec: {selector: {app: wbe}, ports: [{port: 80}]}
+            ---
+            apiVersion: networking.k8s.io/v1
+            kind: NetworkPolicy
+            metadata: {name: closed}
+            spec: {podSelector: {matchLabels: {app: web}}, policyTypes: [Ingress]}
+            """;
+
+    @TempDir
+    static Path temp;
+
+    private static Launch launch;
+    private static KubernetesClient client;
+
+    @BeforeAll
+    static void start() throws IOException {
+        List<Controller> controllers = new ArrayList<>(ControlPlane.controllers());
+        controllers.addAll(ControlPlane.workloads());
+        controllers.add(new Scheduler(Scheduler.DEFAULT));
+        controllers.add(Nodes.withTokens(Nodes.alike(2), new SimulatedRuntime()));
+        launch = Launch.of(new Launch.Plan(
+                null,
+                true,
+                0,
+                temp.resolve("kubeconfig"),
+                CompactionSchedule.DEFAULT_KEEP,
+                controllers,
+                null,
+                false,
+                Reach.THIS_MACHINE,
+                UnaryOperator.identity(),
+                null));
+        client = new KubernetesClientBuilder()
+                .withConfig(Config.fromKubeconfig(Files.readString(launch.kubeconfig())))
+                .build();
+        // pods need an account, which a controller makes
+        client.serviceAccounts()
+                .inNamespace("default")
+                .withName("default")
+                .waitUntilCondition(Objects::nonNull, 60, TimeUnit.SECONDS);
+        client.load(new ByteArrayInputStream(OBJECTS.getBytes(StandardCharsets.UTF_8)))
+                .inNamespace("default")
+                .create();
+    }
+
+    @AfterAll
+    static void stop() {
+        if (launch != null) {
+            client.close();
+            launch.close();
+        }
+    }
+
+    /** Until the cluster has come that far, the answer is another. */
+    private static void explains(String question, String... expected) throws InterruptedException {
+        String said = "";
+        for (int i = 0; i < 300; i++) {
+            said = explain(question);
+            if (List.of(expected).stream().allMatch(said::contains)) {
+                return;
+            }
+            Thread.sleep(100);
+        }
+        assertThat(said).contains(expected);
+    }
+
+    private static String explain(String question) {
+        StringWriter said = new StringWriter();
+        CommandLine davit = Davit.commandLine();
+        davit.setOut(new PrintWriter(said, true));
+        davit.setErr(new PrintWriter(said, true));
+        davit.execute(("explain " + question + " --kubeconfig " + launch.kubeconfig()).split(" "));
+        return said.toString();
+    }
+
+    private static List<String> events(String name) {
+        return client.v1().events().inAnyNamespace().list().getItems().stream()
+                .filter(event -> event.getInvolvedObject().getName().equals(name))
+                .map(Event::getReason)
+                .toList();
+    }
+
+    @Test
+    void aPodStaysPending() throws InterruptedException {
+        explains("pod large", "default/large: it has no node: 0/2 nodes are available:", "Insufficient cpu");
+        explains("pod picky", "node(s) didn't match Pod's node affinity/selector", "PodScheduled=False");
+        explains("pod unbound", "the claim unknown has no volume: there is no storage class none, only broken");
+        explains("schedule large", "Insufficient cpu");
+        assertThat(events("large")).contains("FailedScheduling");
+    }
+
+    @Test
+    void aPodCrashesAgainAndAgain() throws InterruptedException {
+        explains(
+                "pod failing",
+                "default/failing: container app fails with exit code 3, and says: no configuration",
+                "BackOff");
+        explains(
+                "pod greedy",
+                "default/greedy: container app was killed because it needs more memory than its limit of 100Mi",
+                "BackOff");
+        assertThat(client.pods()
+                        .inNamespace("default")
+                        .withName("failing")
+                        .terminated()
+                        .getLog())
+                .isEqualTo("no configuration\n");
+    }
+
+    @Test
+    void aServiceIsNotReached() throws InterruptedException {
+        explains(
+                "connection failing mislabelled:80",
+                "the selector of Service default/mislabelled, app=wbe, fits no pod; the closest is default/web with app=web");
+        explains("connection failing web:8080", "default/web has no port 8080/TCP, only 80/TCP");
+        explains("connection failing web:80", "NetworkPolicy default/closed isolates the pod for ingress");
+    }
+
+    @Test
+    void aNodeIsNotReady() throws InterruptedException {
+        client.nodes()
+                .withName("node2")
+                .edit(node -> node.edit()
+                        .editMetadata()
+                        .addToAnnotations("simulated.davit.io/trouble", "network")
+                        .endMetadata()
+                        .build());
+        explains(
+                "node node2",
+                "node node2: it is not ready: container runtime network not ready",
+                "Ready=False",
+                "KubeletNotReady");
+        client.nodes()
+                .withName("node2")
+                .edit(node -> node.edit()
+                        .editMetadata()
+                        .addToAnnotations("simulated.davit.io/trouble", "memory")
+                        .endMetadata()
+                        .build());
+        explains("node node2", "a resource is used up: kubelet has insufficient memory available");
+        client.nodes()
+                .withName("node2")
+                .edit(node -> node.edit()
+                        .editMetadata()
+                        .removeFromAnnotations("simulated.davit.io/trouble")
+                        .endMetadata()
+                        .build());
+        explains("node node2", "node node2: nothing is wrong.");
+    }
+
+    @Test
+    void aClaimStaysPending() throws InterruptedException {
+        explains("claim unknown", "default/unknown: there is no storage class none, only broken", "ProvisioningFailed");
+        explains(
+                "claim stuck",
+                "default/stuck: the provisioner storage.example.com has not made its volume: is it running?",
+                "ExternalProvisioning");
+    }
+}

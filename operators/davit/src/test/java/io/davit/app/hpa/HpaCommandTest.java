@@ -1,0 +1,78 @@
+package io.davit.app.hpa;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.davit.app.Davit;
+import io.davit.app.server.Launch;
+import io.davit.app.server.LaunchTest;
+import io.davit.storage.embedded.EmbeddedStore;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+
+class HpaCommandTest {
+
+    private StringWriter said = new StringWriter();
+
+    @TempDir
+    Path temp;
+
+    @Test
+    void explainsAnAutoscalerAndTriesChangesOfIt() {
+        try (EmbeddedStore store = EmbeddedStore.open(temp.resolve("store"))) {
+            put(store, "/registry/namespaces/shop", """
+                    {"apiVersion":"v1","kind":"Namespace","metadata":{"name":"shop","uid":"0"}}""");
+            put(store, "/registry/deployments/shop/web", """
+                    {"apiVersion":"apps/v1","kind":"Deployment","metadata":{"name":"web","namespace":"shop","uid":"1"},\
+                    "spec":{"replicas":3,"selector":{"matchLabels":{"app":"web"}},"template":{"metadata":{"labels":{"app":"web"}},\
+                    "spec":{"containers":[{"name":"web","image":"web"}]}}},"status":{"replicas":3}}""");
+            put(store, "/registry/horizontalpodautoscalers/shop/web", """
+                    {"apiVersion":"autoscaling/v2","kind":"HorizontalPodAutoscaler","metadata":{"name":"web","namespace":"shop","uid":"2"},\
+                    "spec":{"scaleTargetRef":{"apiVersion":"apps/v1","kind":"Deployment","name":"web"},"minReplicas":2,"maxReplicas":10,\
+                    "metrics":[{"type":"Resource","resource":{"name":"cpu","target":{"type":"Utilization","averageUtilization":80}}}]}}""");
+        }
+        try (Launch launch = Launch.of(LaunchTest.plan(temp, 0, null))) {
+            String kubeconfig = launch.kubeconfig().toString();
+
+            assertThat(run(kubeconfig, "explain", "web", "-n", "shop"))
+                    .startsWith("shop/web scales Deployment web, which has 3 of 2 to 10 replicas.")
+                    .contains("1. The Resource metric says nothing.", "So it stays at 3 replicas.")
+                    .contains("hpa.davit.io/record=true");
+            assertThat(run(kubeconfig, "explain", "web"))
+                    .startsWith(
+                            "davit hpa explain: there is no HorizontalPodAutoscaler \"web\" in the namespace default");
+            assertThat(run(kubeconfig, "replay", "web", "-n", "shop"))
+                    .startsWith("davit hpa replay: shop/web has recorded no load: give one with --load steps");
+            assertThat(run(kubeconfig, "replay", "web", "-n", "shop", "--load", "steps", "--set", "maxReplicas=5"))
+                    .contains("+ with the change", "peak at 5 replicas instead of");
+            assertThat(run(kubeconfig, "replay", "web", "-n", "shop", "--load", "steps", "--set", "behavior.up.x=5"))
+                    .contains("unknown field \"spec.behavior.up\"");
+            assertThat(run(kubeconfig, "replay", "web", "-n", "shop", "--load", "steps", "--set", "maxReplicas=1"))
+                    .contains("spec.maxReplicas: Invalid value: 1: must be greater than or equal to `minReplicas`");
+            assertThat(run(kubeconfig, "replay", "web", "-n", "shop", "--load", "steps", "-o", "svg"))
+                    .startsWith("<svg");
+        }
+    }
+
+    private static void put(EmbeddedStore store, String key, String value) {
+        store.compareAndSet(key, 0, value.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private String run(String kubeconfig, String... words) {
+        said = new StringWriter();
+        CommandLine davit = Davit.commandLine();
+        davit.setOut(new PrintWriter(said, true));
+        davit.setErr(new PrintWriter(said, true));
+        List<String> arguments = new ArrayList<>(List.of("hpa"));
+        arguments.addAll(List.of(words));
+        arguments.addAll(List.of("--kubeconfig", kubeconfig));
+        davit.execute(arguments.toArray(String[]::new));
+        return said.toString();
+    }
+}

@@ -1,0 +1,53 @@
+package io.davit.app.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.davit.apiserver.DavitServerOptions;
+import io.davit.app.client.Access;
+import io.davit.app.server.Launch;
+import io.davit.app.server.Reach;
+import io.davit.controllers.ControlPlane;
+import io.davit.pki.Kubeconfig;
+import io.davit.storage.compaction.CompactionSchedule;
+import java.nio.file.Path;
+import java.time.Instant;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class NodeRenewalTest {
+
+    @TempDir
+    Path temp;
+
+    @Test
+    void aNodeRenewsItsCertificateWithTheOldOne() throws Exception {
+        try (Launch launch = Launch.of(new Launch.Plan(
+                temp.resolve("data"),
+                true,
+                0,
+                null,
+                CompactionSchedule.DEFAULT_KEEP,
+                ControlPlane.controllers().stream()
+                        .filter(each -> each.name().startsWith("certificatesigningrequest"))
+                        .toList(),
+                null,
+                false,
+                Reach.THIS_MACHINE,
+                DavitServerOptions::withBootstrapTokens,
+                null))) {
+            Instant now = Instant.now();
+            JoinToken token = JoinToken.create(Access.read(launch.kubeconfig()), now.plusSeconds(600));
+            NodeIdentity identity = new NodeIdentity(temp, "one");
+            Kubeconfig first = identity.join(token.access(launch.address()), now);
+            Instant end = first.user().certificate().getNotAfter().toInstant();
+
+            assertThat(identity.renewed(first, now)).isEqualTo(first);
+            Kubeconfig second = identity.renewed(first, end.minusSeconds(3600));
+
+            assertThat(second.user().owner()).isEqualTo("system:node:one");
+            assertThat(second.user().key()).isNotEqualTo(first.user().key());
+            assertThat(identity.saved(now).orElseThrow().user().certificate())
+                    .isEqualTo(second.user().certificate());
+        }
+    }
+}

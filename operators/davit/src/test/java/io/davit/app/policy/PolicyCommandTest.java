@@ -1,0 +1,140 @@
+package io.davit.app.policy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.davit.app.Davit;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+
+class PolicyCommandTest {
+
+    private static final String POD = """
+            apiVersion: v1
+            kind: Pod
+            metadata: {name: web}
+            spec: {containers: [{name: web, image: "nginx:latest"}]}
+            """;
+
+    private final StringWriter said = new StringWriter();
+
+    @TempDir
+    private Path files;
+
+    @Test
+    void checkNamesFileLineAndPolicy() throws IOException {
+        write("web.yaml", "# ours\n" + POD);
+        assertThat(run("check", "--policy", "image-tags", files.toString())).isEqualTo(1);
+        assertThat(said.toString()).isEqualTo("""
+                %s:2: Pod web: each image must have a tag, and another one than latest (image-tags)
+                1 object, 1 refused
+                """.formatted(files.resolve("web.yaml")));
+    }
+
+    @Test
+    void reportsAreNamedInSmallLetters() throws IOException {
+        write("web.yaml", POD);
+        assertThat(run("check", "--policy", "image-tags", "-o", "sarif", files.toString()))
+                .isEqualTo(1);
+        assertThat(said.toString()).contains("\"ruleId\" : \"image-tags\"");
+    }
+
+    @Test
+    void whatCannotBeCheckedIsNotCalledRefused() throws IOException {
+        write("web.yaml", POD);
+        write("other/notes.yaml", "a: b\n");
+        assertThat(run("check", "--policy", files.resolve("other").toString(), files.toString()))
+                .isEqualTo(2);
+        assertThat(said.toString()).contains("holds no ValidatingAdmissionPolicy");
+        assertThat(run("check", "--policy", "image-registries", files.toString()))
+                .isEqualTo(2);
+        assertThat(said.toString()).contains("add the ConfigMap image-registries in the namespace default");
+    }
+
+    @Test
+    void exportedPoliciesAreUsedWithTheirOwnBinding() throws IOException {
+        assertThat(run("export", "image-registries", "--param", "registries=ghcr.io/acme"))
+                .isZero();
+        write("policy.yaml", said.toString());
+        write("web.yaml", POD);
+        said.getBuffer().setLength(0);
+        assertThat(run("check", "--policy", "none", files.toString())).isZero();
+        assertThat(said.toString())
+                .contains("warning: Pod web: each image must come from ghcr.io/acme (image-registries)");
+    }
+
+    @Test
+    void testTellsWhichExampleIsNotAsExpected() throws IOException {
+        assertThat(run("export", "image-tags", "--action", "deny")).isZero();
+        write("tags/policy.yaml", said.toString());
+        write("tags/good.yaml", POD);
+        said.getBuffer().setLength(0);
+        assertThat(run("test", files.toString())).isEqualTo(1);
+        assertThat(said.toString())
+                .contains("FAIL good.yaml:1 Pod web should pass: each image must have a tag")
+                .endsWith("1 not as expected\n");
+    }
+
+    @Test
+    void exportTakesOwnFilesAndTurnsExceptionsIntoConditions() throws IOException {
+        write("own/exception.yaml", """
+                apiVersion: davit.io/v1
+                kind: PolicyException
+                metadata: {name: legacy}
+                spec: {policies: [image-tags], namespaces: [default], until: 2999-01-01, reason: an old vendor}
+                """);
+        write("own/bad.yaml", POD);
+        assertThat(run("export", "image-tags", files.resolve("own").toString())).isZero();
+        assertThat(said.toString())
+                .contains("name: exception.davit.io/legacy")
+                .doesNotContain("kind: Pod\n", "PolicyException");
+
+        assertThat(run(
+                        "check",
+                        "-p",
+                        "image-tags," + files.resolve("own"),
+                        files.resolve("own/bad.yaml").toString()))
+                .isZero();
+        assertThat(run("export", "ingress-hosts")).isNotZero();
+        assertThat(said.toString()).contains("ingress-hosts is written in Java");
+    }
+
+    @Test
+    void replayNamesObjectAndUser() throws IOException {
+        String event = """
+                {"stage":"ResponseComplete","verb":"create","stageTimestamp":"2020-01-01T00:00:00.000000Z","user":{"username":"jane"},\
+                "objectRef":{"resource":"pods","namespace":"shop","apiVersion":"v1"},"responseStatus":{"code":201},\
+                "requestObject":{"apiVersion":"v1","kind":"Pod","metadata":{"generateName":"web-"},"spec":{"containers":[{"name":"web","image":"nginx"}]}}}
+                """;
+        write("audit.log", event + event + "{\"cut");
+        String log = files.resolve("audit.log").toString();
+        assertThat(run("replay", "-p", "image-tags", log)).isEqualTo(1);
+        assertThat(said.toString()).isEqualTo("""
+                image-tags would have refused 2 of 2 writes
+                  2 x Pod shop/web-* by jane: each image must have a tag, and another one than latest
+                Lines that are no JSON: 1
+                """);
+        assertThat(run("replay", "-p", "image-tags", "--since", "7d", log)).isZero();
+    }
+
+    private int run(String... arguments) {
+        CommandLine davit = Davit.commandLine("policy");
+        PrintWriter out = new PrintWriter(said, true);
+        davit.setOut(out).setErr(out);
+        String[] all = new String[arguments.length + 1];
+        all[0] = "policy";
+        System.arraycopy(arguments, 0, all, 1, arguments.length);
+        return davit.execute(all);
+    }
+
+    private void write(String file, String text) throws IOException {
+        Path path = files.resolve(file);
+        Files.createDirectories(path.getParent());
+        Files.writeString(path, text);
+    }
+}

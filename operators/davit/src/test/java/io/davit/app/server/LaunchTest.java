@@ -1,0 +1,96 @@
+package io.davit.app.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.davit.apiserver.files.UnusableFileException;
+import io.davit.app.cli.Problem;
+import io.davit.storage.compaction.CompactionSchedule;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+public class LaunchTest {
+
+    @TempDir
+    Path temp;
+
+    @Test
+    void writesAKubeconfigForItsAddress() {
+        try (Launch launch = Launch.of(inData())) {
+            assertThat(launch.kubeconfig()).isEqualTo(temp.resolve("data/kubeconfig"));
+            assertThat(launch.kubeconfig()).content().contains("server: " + launch.address() + "\n");
+        }
+    }
+
+    @Test
+    void aSecondOneOnTheSameDataIsRefused() {
+        try (Launch first = Launch.of(inData())) {
+            assertThat(first.address().getPort()).isPositive();
+            assertThatThrownBy(() -> Launch.of(inData()))
+                    .isInstanceOf(UnusableFileException.class)
+                    .hasMessageContaining("is in use by another Davit");
+        }
+        Launch.of(inData()).close();
+    }
+
+    @Test
+    void aPortInUseIsOneLineAndReleasesTheData() {
+        try (Launch first = Launch.of(inMemory(0, "first"))) {
+            int port = first.address().getPort();
+            Launch.Plan second = plan(temp.resolve("data"), port, null);
+
+            assertThatThrownBy(() -> Launch.of(second))
+                    .isInstanceOf(Problem.class)
+                    .hasMessage("port " + port + " is in use: stop what listens there, or choose another with --port");
+        }
+        Launch.of(inData()).close();
+    }
+
+    @Test
+    void inMemoryOnesRunSideBySideAndLeaveOnlyTheirKubeconfig() throws IOException {
+        try (Launch first = Launch.of(inMemory(0, "first"));
+                Launch second = Launch.of(inMemory(0, "second"))) {
+            assertThat(first.address()).isNotEqualTo(second.address());
+        }
+        try (var files = Files.list(temp)) {
+            assertThat(files).containsExactlyInAnyOrder(temp.resolve("first"), temp.resolve("second"));
+        }
+    }
+
+    @Test
+    void somebodyElsesKubeconfigStopsTheStart() throws IOException {
+        Path theirs = Files.writeString(temp.resolve("config"), "kind: Config\ncontexts:\n- name: production\n");
+
+        assertThatThrownBy(() -> Launch.of(inMemory(0, "config")))
+                .hasMessageContaining(theirs + " has entries that are not Davit's");
+    }
+
+    private Launch.Plan inData() {
+        return plan(temp.resolve("data"), 0, null);
+    }
+
+    private Launch.Plan inMemory(int port, String kubeconfig) {
+        return plan(null, port, temp.resolve(kubeconfig));
+    }
+
+    public static Launch.Plan plan(@Nullable Path data, int port, @Nullable Path kubeconfig) {
+        return new Launch.Plan(
+                data,
+                data == null,
+                port,
+                kubeconfig,
+                CompactionSchedule.DEFAULT_KEEP,
+                List.of(),
+                null,
+                false,
+                Reach.THIS_MACHINE,
+                UnaryOperator.identity(),
+                null);
+    }
+}

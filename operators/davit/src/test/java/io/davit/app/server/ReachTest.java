@@ -1,0 +1,44 @@
+package io.davit.app.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class ReachTest {
+
+    @Test
+    void theCertificateNamesWhatIsInFront() {
+        Reach reach = Reach.of("0.0.0.0", "192.0.2.8").behind(List.of("api.example.com", "192.0.2.9"));
+        assertThat(reach.hosts().names()).contains("api.example.com");
+        assertThat(reach.hosts().addresses()).contains("192.0.2.8", "192.0.2.9");
+        assertThatThrownBy(() -> Reach.THIS_MACHINE.behind(List.of("not a name")))
+                .hasMessage("--tls-san must be a host name or an IP address, not \"not a name\"");
+    }
+
+    @Test
+    void nobodyElseReachesALoopbackAddress() {
+        assertThat(Reach.of("127.0.0.1", null)).isEqualTo(Reach.THIS_MACHINE);
+        assertThat(Reach.of("::1", null).advertised()).isEmpty();
+    }
+
+    @Test
+    void othersUseTheAddressToListenOnUnlessTheyAreToldAnother() {
+        assertThat(Reach.of("192.0.2.7", null).advertised()).isEqualTo("192.0.2.7");
+        assertThat(Reach.of("0.0.0.0", "192.0.2.8")).isEqualTo(new Reach("0.0.0.0", "192.0.2.8"));
+        assertThat(Reach.of("0.0.0.0", "192.0.2.8").hosts().addresses()).contains("192.0.2.8");
+        assertThat(Reach.of("0.0.0.0", null).advertised())
+                .isNotEqualTo("0.0.0.0")
+                .doesNotStartWith("127.");
+    }
+
+    @Test
+    void whatIsNoAddressIsNamed() {
+        assertThatThrownBy(() -> Reach.of("localhost", null))
+                .hasMessage(
+                        "--bind-address must be an IP address, not \"localhost\"; 0.0.0.0 stands for all of this machine");
+        assertThatThrownBy(() -> Reach.of("0.0.0.0", "127.0.0.1"))
+                .hasMessage("--advertise-address must be an address that other machines can use, not 127.0.0.1");
+    }
+}

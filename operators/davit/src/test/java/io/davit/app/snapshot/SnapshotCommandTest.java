@@ -1,0 +1,107 @@
+package io.davit.app.snapshot;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.davit.app.Davit;
+import io.davit.app.server.Launch;
+import io.davit.app.server.Reach;
+import io.davit.storage.Outcome;
+import io.davit.storage.compaction.CompactionSchedule;
+import io.davit.storage.embedded.EmbeddedStore;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+
+class SnapshotCommandTest {
+
+    private static final String KEY = "/registry/configmaps/default/kept";
+    private static final byte[] VALUE =
+            "{\"apiVersion\":\"v1\",\"kind\":\"ConfigMap\",\"metadata\":{\"name\":\"kept\"}}"
+                    .getBytes(StandardCharsets.UTF_8);
+
+    private final StringWriter said = new StringWriter();
+
+    @TempDir
+    Path temp;
+
+    @Test
+    void savesFromARunningServerAndRestores() throws IOException {
+        Path data = temp.resolve("data");
+        Path snapshot = temp.resolve("snapshot");
+        write(data);
+        try (Launch launch = Launch.of(plan(data, false))) {
+            String kubeconfig = launch.kubeconfig().toString();
+            assertThat(run("snapshot", "save", snapshot.toString(), "--kubeconfig", kubeconfig))
+                    .as(said.toString())
+                    .isZero();
+            assertThat(said.toString()).startsWith("Saved revision ").contains(" into " + snapshot);
+            assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(snapshot)))
+                    .isEqualTo("rwx------");
+            assertThat(run("snapshot", "save", snapshot.toString(), "--kubeconfig", kubeconfig))
+                    .isEqualTo(1);
+            assertThat(run("snapshot", "restore", snapshot.toString(), "--data", data.toString()))
+                    .isEqualTo(1);
+            assertThat(said.toString()).contains("exists already: name a new directory", "is in use by another Davit");
+        }
+        Path fresh = temp.resolve("fresh");
+        assertThat(run("snapshot", "restore", snapshot.toString(), "--data", fresh.toString()))
+                .as(said.toString())
+                .isZero();
+        try (EmbeddedStore store = EmbeddedStore.open(fresh.resolve("store"))) {
+            assertThat(store.get(KEY)).isPresent();
+        }
+    }
+
+    @Test
+    void aServerWithoutADiskHasNothingToSave() {
+        Path snapshot = temp.resolve("snapshot");
+        try (Launch launch = Launch.of(plan(temp.resolve("data"), true))) {
+            assertThat(run(
+                            "snapshot",
+                            "save",
+                            snapshot.toString(),
+                            "--kubeconfig",
+                            launch.kubeconfig().toString()))
+                    .isEqualTo(1);
+        }
+        assertThat(said.toString()).contains("keeps its objects in memory only");
+        assertThat(snapshot).doesNotExist();
+    }
+
+    private static Launch.Plan plan(Path data, boolean inMemory) {
+        return new Launch.Plan(
+                data,
+                inMemory,
+                0,
+                null,
+                CompactionSchedule.DEFAULT_KEEP,
+                List.of(),
+                null,
+                false,
+                Reach.THIS_MACHINE,
+                UnaryOperator.identity(),
+                null);
+    }
+
+    private static void write(Path data) {
+        try (EmbeddedStore store = EmbeddedStore.open(data.resolve("store"))) {
+            assertThat(store.compareAndSet(KEY, 0, VALUE)).isInstanceOf(Outcome.Committed.class);
+        }
+    }
+
+    private int run(String... arguments) {
+        CommandLine davit = Davit.commandLine();
+        davit.setOut(new PrintWriter(said, true));
+        davit.setErr(new PrintWriter(said, true));
+        return davit.execute(arguments);
+    }
+}

@@ -1,0 +1,86 @@
+package io.davit.app.store;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import io.davit.app.Davit;
+import io.davit.storage.CompactedException;
+import io.davit.storage.Entry;
+import io.davit.storage.Store;
+import io.davit.storage.embedded.EmbeddedStore;
+import io.davit.storage.etcd.EtcdOptions;
+import io.davit.storage.etcd.EtcdStore;
+import io.davit.storage.etcd.LocalEtcd;
+import io.davit.storage.etcd.NeedsEtcd;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+
+@NeedsEtcd
+class StoreCommandTest {
+
+    private static final String KEY = "/registry/configmaps/default/a";
+
+    @TempDir
+    Path scratch;
+
+    @Test
+    void movesObjectsToEtcdAndBackWithoutSettingRevisionsBack() throws Exception {
+        Path data = Files.createDirectory(scratch.resolve("data"));
+        long known;
+        try (EmbeddedStore store = EmbeddedStore.open(data.resolve("store"))) {
+            store.compareAndSet(KEY, 0, "1".getBytes(UTF_8));
+            for (int i = 0; i < 50; i++) {
+                store.compareAndSet("/registry/b", i == 0 ? 0 : store.revision(), new byte[] {(byte) i});
+            }
+            known = store.revision();
+        }
+        try (LocalEtcd etcd = LocalEtcd.start(scratch.resolve("etcd"))) {
+            String url = etcd.url().toString();
+            assertThat(run("store", "copy", "--from", data.toString(), "--to", url))
+                    .contains("Copied 2 objects");
+            try (EtcdStore store = EtcdStore.open(EtcdOptions.at(etcd.url()))) {
+                known = goesOnAfter(known, store);
+            }
+            assertThat(run("store", "copy", "--from", data.toString(), "--to", url))
+                    .contains("has objects");
+
+            Path back = scratch.resolve("back");
+            assertThat(run("store", "copy", "--from", url, "--to", back.toString()))
+                    .contains("Copied 2 objects");
+            try (EmbeddedStore store = EmbeddedStore.open(back.resolve("store"))) {
+                goesOnAfter(known, store);
+            }
+        }
+    }
+
+    @Test
+    void refusesToCopyFromNowhere() {
+        Path mistyped = scratch.resolve("mistyped");
+        assertThat(run("store", "copy", "--from", mistyped.toString(), "--to", "http://127.0.0.1:1"))
+                .contains("has no objects");
+        assertThat(mistyped).doesNotExist();
+    }
+
+    /** Who watches from a known revision has to list again, and finds a newer one. */
+    private static long goesOnAfter(long known, Store store) {
+        Entry copied = store.get(KEY).orElseThrow();
+        assertThat(copied.value()).isEqualTo("1".getBytes(UTF_8));
+        assertThat(copied.modRevision()).isGreaterThan(known);
+        assertThatExceptionOfType(CompactedException.class)
+                .isThrownBy(() -> store.watch("/registry/", known, change -> {}));
+        return store.revision();
+    }
+
+    private static String run(String... arguments) {
+        StringWriter said = new StringWriter();
+        CommandLine davit = Davit.commandLine();
+        davit.setOut(new PrintWriter(said)).setErr(new PrintWriter(said)).execute(arguments);
+        return said.toString();
+    }
+}

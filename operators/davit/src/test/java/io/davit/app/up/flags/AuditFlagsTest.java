@@ -1,0 +1,80 @@
+package io.davit.app.up.flags;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.davit.apiserver.audit.AuditOptions;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+
+class AuditFlagsTest {
+
+    @TempDir
+    Path directory;
+
+    @Test
+    void saysWhereEventsGo() throws IOException {
+        String policy = file(
+                "policy.yaml", "\uFEFFapiVersion: audit.k8s.io/v1\r\nkind: Policy\r\nrules: [{level: Metadata}]\r\n");
+
+        AuditOptions.Log log = Objects.requireNonNull(Objects.requireNonNull(read(
+                        "--audit-policy-file=" + policy,
+                        "--audit-log-path=-",
+                        "--audit-log-maxage=7",
+                        "--audit-log-compress=true"))
+                .log());
+        assertThat(log).isEqualTo(new AuditOptions.Log(Path.of("-"), 100, 0, 7, true));
+        assertThat(read()).isNull();
+    }
+
+    @Test
+    void tellsWhatIsMissing() throws IOException {
+        String policy = file("policy.yaml", "kind: Policy");
+
+        assertThatThrownBy(() -> read("--audit-log-path=x"))
+                .hasMessage("an audit needs --audit-policy-file: it says which requests are written down");
+        assertThatThrownBy(() -> read("--audit-policy-file=" + policy)).hasMessageContaining("needs --audit-log-path");
+        assertThatThrownBy(() -> read("--audit-policy-file=" + policy, "--audit-log-path=x"))
+                .hasMessageStartingWith("the audit policy " + policy + ": apiVersion: Unsupported value");
+        assertThatThrownBy(() -> read("--audit-policy-file=missing", "--audit-log-path=x"))
+                .hasMessage("the audit policy missing does not exist");
+        assertThatThrownBy(() -> read("--audit-log-maxsize=-1"))
+                .hasMessage("--audit-log-maxsize must not be negative, but is -1");
+    }
+
+    @Test
+    void tellsWhatIsWrongWithTheWebhook() throws IOException {
+        String policy = file("policy.yaml", "{apiVersion: audit.k8s.io/v1, kind: Policy, rules: [{level: Metadata}]}");
+        String head =
+                "{current-context: a, contexts: [{name: a, context: {cluster: c}}], clusters: [{name: c, cluster: ";
+
+        assertThatThrownBy(() -> read("--audit-policy-file=" + policy, "--audit-webhook-config-file=missing"))
+                .hasMessage("the file of --audit-webhook-config-file missing does not exist");
+        assertThatThrownBy(() -> readWebhook(policy, "server: x")).hasMessageContaining("has no current-context");
+        assertThatThrownBy(() -> readWebhook(policy, "{current-context: b, contexts: [{name: a}]}"))
+                .hasMessageContaining("has no entry \"b\" among its contexts");
+        assertThatThrownBy(() -> readWebhook(policy, head + "{server: example.com}}]}"))
+                .hasMessageContaining("names a server that is no URL: example.com");
+        assertThatThrownBy(() -> readWebhook(
+                        policy, head + "{server: 'https://a.example', certificate-authority: missing.crt}}]}"))
+                .hasMessageContaining("missing.crt does not exist; the kubeconfig");
+    }
+
+    private @Nullable AuditOptions readWebhook(String policy, String text) throws IOException {
+        return read("--audit-policy-file=" + policy, "--audit-webhook-config-file=" + file("webhook.yaml", text));
+    }
+
+    private String file(String name, String text) throws IOException {
+        return Files.writeString(directory.resolve(name), text).toString();
+    }
+
+    private static @Nullable AuditOptions read(String... arguments) {
+        return CommandLine.populateCommand(new AuditFlags(), arguments).read();
+    }
+}

@@ -1,0 +1,83 @@
+package io.davit.app.up.flags;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.davit.app.client.Access;
+import io.davit.app.explain.SchedulerFile;
+import io.davit.pki.HostNames;
+import io.davit.pki.Keyring;
+import io.davit.pki.Pem;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Files that users hand to {@code davit up} are read as editors and shells save them. */
+class SavedFilesTest {
+
+    private static final String SCHEDULERS = """
+            apiVersion: kubescheduler.config.k8s.io/v1
+            kind: KubeSchedulerConfiguration
+            profiles: [{schedulerName: Zoë}]
+            """;
+
+    private static final String KUBECONFIG = """
+            current-context: m
+            clusters: [{name: c, cluster: {server: 'https://127.0.0.1:1', certificate-authority: ca.crt}}]
+            contexts: [{name: m, context: {cluster: c, user: u}}]
+            users: [{name: u, user: {tokenFile: token}}]
+            """;
+
+    @TempDir
+    Path temp;
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16", "UTF-16LE"})
+    void inAnyUnicodeEncoding(String encoding) throws IOException {
+        assertThat(SchedulerFile.read(save("schedulers.yaml", SCHEDULERS, encoding)))
+                .isEqualTo(SchedulerFile.read(Files.writeString(temp.resolve("plain.yaml"), SCHEDULERS)));
+
+        save("ca.crt", certificate(), encoding);
+        save("token", "secret\n", encoding);
+        Access access = Access.read(save("kubeconfig", KUBECONFIG, encoding));
+        assertThat(access.token()).isEqualTo("secret");
+        assertThat(access.authorities()).hasSize(1);
+    }
+
+    /** Windows' own encodings don't say which they are. */
+    @Test
+    void inAnotherEncodingTheyAreRefusedWithTheRemedy() throws IOException {
+        byte[] old = "# Zoë\n".getBytes(StandardCharsets.ISO_8859_1);
+        Path file = Files.write(temp.resolve("old"), old);
+        String remedy = file + " is not in UTF-8: save it again with this encoding";
+
+        assertThatThrownBy(() -> SchedulerFile.read(file)).hasMessageContaining(remedy);
+        assertThatThrownBy(() -> Access.read(file)).hasMessage("the kubeconfig " + remedy);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "\n", "# later\n"})
+    void anEmptyOneIsNamed(String text) throws IOException {
+        Path file = save("schedulers.yaml", text, "UTF-8");
+        assertThatThrownBy(() -> SchedulerFile.read(file)).hasMessageContaining(file + ": the file is empty");
+    }
+
+    private static String certificate() {
+        HostNames names = HostNames.of(List.of("localhost"));
+        return Pem.certificates(
+                List.of(Keyring.inMemory(names, Clock.systemUTC()).authority()));
+    }
+
+    private Path save(String name, String text, String encoding) throws IOException {
+        String mark = encoding.equals("UTF-16") ? "" : "\uFEFF";
+        return Files.write(temp.resolve(name), (mark + text.replace("\n", "\r\n")).getBytes(Charset.forName(encoding)));
+    }
+}
