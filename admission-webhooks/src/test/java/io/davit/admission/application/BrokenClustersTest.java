@@ -106,7 +106,7 @@ class BrokenClustersTest {
         installation.isolate(replica);
         Cluster.await("the withdrawal", () -> deploy(shop, "nginx").isOk());
         Webhooks webhooks = replica.context().getBean(Webhooks.class);
-        Cluster.await("a trial", () -> webhooks.problem().orElse("").contains("the trial failed"));
+        Cluster.await("a trial", () -> webhooks.problem().orElse("").contains("the connectivity check failed"));
 
         assertThat(deploy(shop, "nginx").isOk()).isTrue();
         assertThat(replica.get("/actuator/prometheus")).contains("davit_webhook_registered 0.0");

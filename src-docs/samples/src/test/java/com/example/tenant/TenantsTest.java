@@ -74,7 +74,7 @@ class TenantsTest {
                 metadata: {name: other-dev}
                 """);
         Tenant other = cluster.apply(TENANT.replace("acme", "other"));
-        assertThat(cluster.awaitReason(other, "Exists").getMessage()).contains("Namespace other-dev isn't Tenant other's");
+        assertThat(cluster.awaitReason(other, "Exists").getMessage()).contains("Namespace other-dev already exists and does not belong to Tenant other");
     }
 
     @Test

@@ -162,7 +162,7 @@ public record DeviceFacts(String driver, boolean shared, Map<String, ?> attribut
         }
 
         private static Program missing(String function) {
-            throw new IllegalStateException("there is no function " + function);
+            throw new IllegalStateException("unknown function " + function);
         }
 
         Object of(Object text) {

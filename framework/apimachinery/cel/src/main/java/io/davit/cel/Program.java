@@ -71,7 +71,7 @@ public final class Program {
             case ResourceCheck check -> AuthorizerLibrary.value(check);
             case Integer number -> (long) number;
             case String _, Boolean _, Long _, Double _, Null _, Opaque _ -> given;
-            default -> throw new IllegalArgumentException("no value of CEL: " + given.getClass());
+            default -> throw new IllegalArgumentException("not a CEL value: " + given.getClass());
         };
     }
 

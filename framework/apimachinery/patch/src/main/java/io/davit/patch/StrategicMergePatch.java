@@ -240,7 +240,7 @@ public final class StrategicMergePatch {
         return switch (value) {
             case null -> null;
             case ArrayNode list -> list;
-            default -> throw PatchErrors.unfit("a list is ordered, but its value is none");
+            default -> throw PatchErrors.unfit("$setElementOrder refers to a value that is not a list");
         };
     }
 

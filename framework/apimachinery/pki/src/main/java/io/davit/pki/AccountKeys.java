@@ -143,7 +143,7 @@ public final class AccountKeys {
             return (RSAPublicKey) KeyFactory.getInstance("RSA")
                     .generatePublic(new RSAPublicKeySpec(key.getModulus(), key.getPublicExponent()));
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every RSA key has a public one", e);
+            throw new IllegalStateException("cannot derive the RSA public key", e);
         }
     }
 
@@ -170,7 +170,7 @@ public final class AccountKeys {
         } catch (GeneralSecurityException e) {
             throw new PkiException(
                     file
-                            + " holds no RSA key in PEM: restore it, or delete it to have a new one made, which ends the tokens of service accounts");
+                            + " does not contain a PEM-encoded RSA key: restore it, or delete it to generate a new one, which invalidates all service account tokens");
         }
     }
 

@@ -25,7 +25,7 @@ public final class Authorities {
             factory.init(store);
             return (X509ExtendedTrustManager) factory.getTrustManagers()[0];
         } catch (GeneralSecurityException | IOException e) {
-            throw new PkiException("the certificates of authorities cannot be used: " + e.getMessage(), e);
+            throw new PkiException("the CA certificates cannot be used: " + e.getMessage(), e);
         }
     }
 }

@@ -153,7 +153,7 @@ record Authority(Credential credential) {
             generator.initialize(parameters);
             return generator.generateKeyPair();
         } catch (GeneralSecurityException e) {
-            throw new PkiException("this JDK cannot make a key for " + algorithm + ": " + e.getMessage(), e);
+            throw new PkiException("this JDK cannot generate a key for " + algorithm + ": " + e.getMessage(), e);
         }
     }
 

@@ -39,7 +39,7 @@ public final class CertificateDirectory {
                     Files.exists(files.file(KeyringFiles.AUTHORITY, ".key"))
                             ? "permission denied on " + files.file(KeyringFiles.AUTHORITY, ".key")
                             : "there are no certificates in " + directory
-                                    + ": ./davit up makes them; name its data directory with --data");
+                                    + ": ./davit up generates them; specify its data directory with --data");
         }
         return new CertificateDirectory(directory, files, clock);
     }

@@ -53,7 +53,7 @@ public final class CommonFiles {
      */
     public static void write(Path directory, Map<String, String> files) {
         NAMES.stream().filter(name -> !files.containsKey(name)).findFirst().ifPresent(missing -> {
-            throw new PkiException("the other server did not tell " + missing + ", which all of them need");
+            throw new PkiException("the other server did not send " + missing + ", which every server needs");
         });
         Path prepared = directory.resolveSibling(directory.getFileName() + ".new");
         try {

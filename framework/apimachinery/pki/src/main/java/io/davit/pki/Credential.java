@@ -75,7 +75,7 @@ public record Credential(PrivateKey key, List<X509Certificate> chain) {
                 }
             }
         } catch (InvalidNameException e) {
-            throw new IllegalStateException("the JDK writes names that it can read", e);
+            throw new IllegalStateException("cannot parse the certificate's subject", e);
         }
         return "";
     }

@@ -30,7 +30,7 @@ final class EcKey {
             byte[] curve = content(parts, PARAMETERS);
             return part(SEQUENCE, VERSION, part(SEQUENCE, EC, curve), part(OCTETS, key));
         } catch (BufferUnderflowException e) {
-            throw new GeneralSecurityException("the EC private key is not whole", e);
+            throw new GeneralSecurityException("the EC private key is truncated", e);
         }
     }
 

@@ -42,7 +42,7 @@ public final class KeyRequest {
                     pair.getPrivate(),
                     "-----BEGIN CERTIFICATE REQUEST-----\n" + lines + "\n-----END CERTIFICATE REQUEST-----\n");
         } catch (GeneralSecurityException | OperatorCreationException | IOException e) {
-            throw new PkiException("cannot make a certificate signing request: " + e.getMessage(), e);
+            throw new PkiException("cannot create a certificate signing request: " + e.getMessage(), e);
         }
     }
 

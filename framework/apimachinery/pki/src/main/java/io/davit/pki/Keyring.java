@@ -196,7 +196,7 @@ public final class Keyring {
         private Authority issuer() {
             if (issuer == null) {
                 throw new PkiException(
-                        "no certificate can be issued: this keyring was made without its authority's key");
+                        "cannot issue a certificate: this keyring does not have the CA key");
             }
             return issuer;
         }

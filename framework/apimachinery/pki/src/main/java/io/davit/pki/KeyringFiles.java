@@ -98,7 +98,7 @@ final class KeyringFiles {
             return load(hosts);
         }
         if (Files.exists(file(SERVING, ".crt")) || Files.exists(file(ADMINISTRATOR, ".crt"))) {
-            throw bad(file(AUTHORITY, ".crt"), "is missing, and other certificates are there");
+            throw bad(file(AUTHORITY, ".crt"), "is missing, but other certificates exist");
         }
         return create(hosts);
     }
@@ -112,7 +112,7 @@ final class KeyringFiles {
                 Files.createDirectories(parent);
             }
             if (PrivateFiles.holdsAnything(directory)) {
-                throw bad(directory, "holds files that are not Davit's");
+                throw bad(directory, "contains files that Davit did not create");
             }
             PrivateFiles.createDirectory(prepared);
             KeyringFiles files = new KeyringFiles(prepared, clock);
@@ -174,7 +174,7 @@ final class KeyringFiles {
     Authority readAuthority(String name) {
         Authority authority = new Authority(readPair(name));
         if (authority.credential().certificate().getBasicConstraints() < 0) {
-            throw bad(file(name, ".crt"), "is not the certificate of an authority");
+            throw bad(file(name, ".crt"), "is not a CA certificate");
         }
         return authority;
     }
@@ -237,8 +237,8 @@ final class KeyringFiles {
         if (!ahead.isEmpty()) {
             LOG.log(
                     Level.WARNING,
-                    "certificates in " + directory + " are valid only later: " + String.join(", ", ahead)
-                            + ". The clock was ahead when they were made, or it is behind now. They are made again; replace copies of the kubeconfig that were taken before");
+                    "certificates in " + directory + " are not valid yet: " + String.join(", ", ahead)
+                            + ". The clock was ahead when they were issued, or it is behind now. Reissuing them; replace any earlier copies of the kubeconfig");
             ahead.clear();
         }
     }
@@ -249,7 +249,7 @@ final class KeyringFiles {
         List<X509Certificate> chain = read(certificateFile, Pem::certificates);
         PrivateKey key = read(keyFile, Pem::key);
         if (!new Credential(key, chain).isPair()) {
-            throw bad(keyFile, "does not belong to " + certificateFile);
+            throw bad(keyFile, "does not match " + certificateFile);
         }
         return new Credential(key, chain);
     }
@@ -298,7 +298,7 @@ final class KeyringFiles {
 
     private PkiException bad(Path file, String what) {
         return new PkiException(
-                file + " " + what + ": restore it, or delete " + directory + " to have all certificates made anew");
+                file + " " + what + ": restore it, or delete " + directory + " to regenerate all certificates");
     }
 
     private interface Parser<T> {

@@ -44,7 +44,7 @@ public final class Pem {
             try {
                 text.append(block("CERTIFICATE", certificate.getEncoded()));
             } catch (CertificateEncodingException e) {
-                throw new IllegalArgumentException("not a certificate that can be encoded", e);
+                throw new IllegalArgumentException("cannot encode the certificate", e);
             }
         }
         return text.toString();
@@ -66,7 +66,7 @@ public final class Pem {
                         .map(X509Certificate.class::cast)
                         .toList();
         if (certificates.isEmpty()) {
-            throw new GeneralSecurityException("no certificate in it");
+            throw new GeneralSecurityException("no PEM certificate found");
         }
         return certificates;
     }
@@ -79,7 +79,7 @@ public final class Pem {
                     ? EcKey.toPkcs8(curve.get())
                     : content(KEY, pem)
                             .or(() -> content(RSA_KEY, pem).map(RsaKey::toPkcs8))
-                            .orElseThrow(() -> new GeneralSecurityException("no PKCS #8, RSA or EC private key in it"));
+                            .orElseThrow(() -> new GeneralSecurityException("no PKCS #8, RSA or EC private key found"));
             return key(new PKCS8EncodedKeySpec(encoded));
         } catch (IllegalArgumentException e) {
             throw new GeneralSecurityException("the private key is not base64", e);
@@ -113,7 +113,7 @@ public final class Pem {
     }
 
     private static PrivateKey key(PKCS8EncodedKeySpec encoded) throws GeneralSecurityException {
-        InvalidKeySpecException wrong = new InvalidKeySpecException("a private key of an unknown kind");
+        InvalidKeySpecException wrong = new InvalidKeySpecException("unsupported private key type");
         for (String algorithm : ALGORITHMS) {
             try {
                 return KeyFactory.getInstance(algorithm).generatePrivate(encoded);

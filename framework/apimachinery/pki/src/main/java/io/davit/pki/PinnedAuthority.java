@@ -31,7 +31,7 @@ public final class PinnedAuthority extends X509ExtendedTrustManager {
                     .digest(authority.getPublicKey().getEncoded());
             return "sha256:" + HexFormat.of().formatHex(digest);
         } catch (NoSuchAlgorithmException e) {
-            throw new PkiException("the authority has no hash: " + e.getMessage(), e);
+            throw new PkiException("cannot compute the CA hash: " + e.getMessage(), e);
         }
     }
 
@@ -42,7 +42,7 @@ public final class PinnedAuthority extends X509ExtendedTrustManager {
                 .filter(each -> hash(each).equalsIgnoreCase(hash))
                 .toList();
         if (meant.isEmpty()) {
-            throw new CertificateException("the server has another authority than the expected one");
+            throw new CertificateException("the server's CA does not match the pinned hash");
         }
         return Authorities.trusting(meant);
     }
@@ -64,7 +64,7 @@ public final class PinnedAuthority extends X509ExtendedTrustManager {
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String type) throws CertificateException {
-        throw new CertificateException("only servers are known by their authority's hash");
+        throw new CertificateException("CA pinning applies only to server certificates");
     }
 
     @Override

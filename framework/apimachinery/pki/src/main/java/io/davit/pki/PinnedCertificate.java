@@ -24,14 +24,14 @@ public final class PinnedCertificate extends X509ExtendedTrustManager {
         try {
             return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(certificate.getEncoded()));
         } catch (NoSuchAlgorithmException | CertificateEncodingException e) {
-            throw new PkiException("the certificate has no fingerprint: " + e.getMessage(), e);
+            throw new PkiException("cannot compute the certificate's fingerprint: " + e.getMessage(), e);
         }
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String type) throws CertificateException {
         if (!fingerprint.equalsIgnoreCase(fingerprint(chain[0]))) {
-            throw new CertificateException("the server shows another certificate than the expected one");
+            throw new CertificateException("the server's certificate does not match the pinned fingerprint");
         }
     }
 
@@ -47,7 +47,7 @@ public final class PinnedCertificate extends X509ExtendedTrustManager {
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String type) throws CertificateException {
-        throw new CertificateException("only servers are known by their fingerprint");
+        throw new CertificateException("certificate pinning applies only to server certificates");
     }
 
     @Override

@@ -32,7 +32,7 @@ public record ServerIdentity(List<X509Certificate> authorities, PrivateKey autho
     public ServerIdentity {
         authorities = List.copyOf(authorities);
         if (authorities.isEmpty()) {
-            throw new IllegalArgumentException("somebody has to be trusted");
+            throw new IllegalArgumentException("at least one CA certificate is required");
         }
     }
 
@@ -124,15 +124,15 @@ public record ServerIdentity(List<X509Certificate> authorities, PrivateKey autho
                     Pem.key(text(texts, AUTHORITY_KEY)),
                     Credential.fromPem(text(texts, CERTIFICATE), text(texts, KEY)));
             if (!read.serving.isPair()) {
-                throw new PkiException("%s does not belong to %s".formatted(KEY, CERTIFICATE));
+                throw new PkiException("%s does not match %s".formatted(KEY, CERTIFICATE));
             }
             if (!new Credential(read.authorityKey, read.authorities).isPair()) {
                 throw new PkiException(
-                        "%s does not belong to the first certificate in %s".formatted(AUTHORITY_KEY, AUTHORITIES));
+                        "%s does not match the first certificate in %s".formatted(AUTHORITY_KEY, AUTHORITIES));
             }
             if (read.authorities.stream().noneMatch(read::isSignedBy)) {
                 throw new PkiException(
-                        "none of the authorities in %s has signed %s".formatted(AUTHORITIES, CERTIFICATE));
+                        "none of the CAs in %s signed %s".formatted(AUTHORITIES, CERTIFICATE));
             }
             return read;
         } catch (GeneralSecurityException e) {
@@ -143,7 +143,7 @@ public record ServerIdentity(List<X509Certificate> authorities, PrivateKey autho
     private static byte[] text(Map<String, String> texts, String name) throws GeneralSecurityException {
         String text = texts.get(name);
         if (text == null) {
-            throw new GeneralSecurityException("there is no " + name);
+            throw new GeneralSecurityException("missing " + name);
         }
         return text.getBytes(StandardCharsets.US_ASCII);
     }

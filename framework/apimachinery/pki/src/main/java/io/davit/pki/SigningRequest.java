@@ -70,7 +70,7 @@ public final class SigningRequest {
                     Base64.getMimeDecoder().decode(text.substring(begin + BEGIN.length(), end)));
             SigningRequest read = new SigningRequest(request);
             if (!request.isSignatureValid(new JcaContentVerifierProviderBuilder().build(read.key))) {
-                throw new PkiException("the request was not signed with the key that it is about");
+                throw new PkiException("the request's signature does not match its public key");
             }
             return read;
         } catch (IOException

@@ -80,6 +80,6 @@ class AccountKeysTest {
 
         assertThatExceptionOfType(PkiException.class)
                 .isThrownBy(() -> AccountKeys.in(directory).signing())
-                .withMessageContaining("sa.key holds no RSA key in PEM");
+                .withMessageContaining("sa.key does not contain a PEM-encoded RSA key");
     }
 }

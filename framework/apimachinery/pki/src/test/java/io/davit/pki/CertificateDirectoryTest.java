@@ -104,7 +104,7 @@ class CertificateDirectoryTest {
         assertThatThrownBy(() -> directory(Clock.systemUTC()))
                 .isInstanceOf(PkiException.class)
                 .hasMessage("there are no certificates in " + temp.resolve("pki")
-                        + ": ./davit up makes them; name its data directory with --data");
+                        + ": ./davit up generates them; specify its data directory with --data");
     }
 
     private CertificateDirectory directory(Clock clock) {

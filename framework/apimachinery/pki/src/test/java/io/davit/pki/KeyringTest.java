@@ -56,7 +56,7 @@ class KeyringTest {
         assertThat(given.servingWithAuthority()).isEqualTo(made.servingWithAuthority());
         assertThat(given.administrator()).isEqualTo(made.administrator());
         assertThat(given.renew()).isFalse();
-        assertThatThrownBy(() -> given.client("jane", List.of())).hasMessageContaining("without its authority's key");
+        assertThatThrownBy(() -> given.client("jane", List.of())).hasMessageContaining("does not have the CA key");
     }
 
     @Test
@@ -262,7 +262,7 @@ class KeyringTest {
         open();
         Files.copy(pki.resolve("admin.key"), pki.resolve("ca.key"), StandardCopyOption.REPLACE_EXISTING);
 
-        assertOneLine(pki.resolve("ca.key") + " does not belong to " + pki.resolve("ca.crt"));
+        assertOneLine(pki.resolve("ca.key") + " does not match " + pki.resolve("ca.crt"));
     }
 
     @Test
@@ -270,7 +270,7 @@ class KeyringTest {
         open();
         Files.delete(pki.resolve("ca.crt"));
         Files.delete(pki.resolve("ca.key"));
-        assertOneLine(pki.resolve("ca.crt") + " is missing, and other certificates are there");
+        assertOneLine(pki.resolve("ca.crt") + " is missing, but other certificates exist");
 
         Keyring.in(temp.resolve("other"), HOSTS, at(NOW));
         Files.copy(temp.resolve("other/ca.crt"), pki.resolve("ca.crt"));
@@ -283,7 +283,7 @@ class KeyringTest {
         Files.createDirectories(pki);
         Files.writeString(pki.resolve("diary.txt"), "mine");
 
-        assertOneLine(pki + " holds files that are not Davit's");
+        assertOneLine(pki + " contains files that Davit did not create");
     }
 
     @Test

@@ -106,7 +106,7 @@ class KubeconfigTest {
 
         assertThatThrownBy(() -> kubeconfig.writeTo(file))
                 .isInstanceOf(PkiException.class)
-                .hasMessageStartingWith(file + " has entries that are not Davit's");
+                .hasMessageStartingWith(file + " has entries that Davit did not write");
         assertThat(file).hasContent(theirs);
     }
 

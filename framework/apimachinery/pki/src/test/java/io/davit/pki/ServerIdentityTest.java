@@ -89,10 +89,10 @@ class ServerIdentityTest {
     @Test
     void saysWhatIsWrongWithItsTexts() {
         ServerIdentity other = ServerIdentity.create("pages", HOSTS, at(START));
-        assertThatThrownBy(() -> ServerIdentity.fromPem(Map.of())).hasMessageContaining("there is no ca.crt");
+        assertThatThrownBy(() -> ServerIdentity.fromPem(Map.of())).hasMessageContaining("missing ca.crt");
         refuses("ca.crt", "nonsense", "cannot be read");
-        refuses("tls.key", other.serving().keyPem(), "tls.key does not belong to tls.crt");
-        refuses("ca.key", other.serving().keyPem(), "ca.key does not belong to the first certificate in ca.crt");
+        refuses("tls.key", other.serving().keyPem(), "tls.key does not match tls.crt");
+        refuses("ca.key", other.serving().keyPem(), "ca.key does not match the first certificate in ca.crt");
     }
 
     private void refuses(String name, String text, String message) {

@@ -71,7 +71,7 @@ class SignerTest {
 
         assertThatThrownBy(() -> SigningRequest.fromPem(stolen))
                 .isInstanceOf(PkiException.class)
-                .hasMessage("the request was not signed with the key that it is about");
+                .hasMessage("the request's signature does not match its public key");
     }
 
     @Test

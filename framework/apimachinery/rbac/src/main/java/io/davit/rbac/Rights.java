@@ -56,7 +56,7 @@ public record Rights(List<Rule> rules, boolean complete, String problem) {
         List<Rule> inParts = wanted.stream().filter(this::isMissing).toList();
         if (inParts.stream().mapToDouble(Rights::parts).sum() > MOST_PARTS) {
             return Set.of("rules with more than " + MOST_PARTS
-                    + " combinations of verbs, groups, resources and names: use a role for each part of them");
+                    + " combinations of verbs, groups, resources and names: split them into several roles");
         }
         Map<Rule, Set<String>> verbs = new LinkedHashMap<>();
         Set<String> missing = new TreeSet<>();

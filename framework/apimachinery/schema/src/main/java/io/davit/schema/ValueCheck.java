@@ -78,7 +78,7 @@ final class ValueCheck {
                 return List.copyOf(causes);
             }
             List<Cause> told = new ArrayList<>(causes);
-            told.add(new Cause("FieldValueInvalid", more + " more problems are not told", ""));
+            told.add(new Cause("FieldValueInvalid", more + " more errors were omitted", ""));
             return told;
         }
 
@@ -109,7 +109,7 @@ final class ValueCheck {
         if (values > MOST_VALUES) {
             throw new ApiException(
                     Reason.REQUEST_ENTITY_TOO_LARGE,
-                    "the object is too large to be validated: its values and the alternatives that its schema has for them are more than "
+                    "the object is too large to be validated: the number of its values and their schema alternatives exceeds "
                             + MOST_VALUES);
         }
     }

@@ -78,7 +78,7 @@ class HostileSchemasTest {
         }
         List<Cause> causes = Validator.validate(object, schema);
         assertThat(causes).hasSize(1_001);
-        assertThat(causes.getLast().message()).isEqualTo("4000 more problems are not told");
+        assertThat(causes.getLast().message()).isEqualTo("4000 more errors were omitted");
     }
 
     private static Schema read(String json) {

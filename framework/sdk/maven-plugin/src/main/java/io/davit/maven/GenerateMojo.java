@@ -84,7 +84,7 @@ public final class GenerateMojo extends AbstractMojo {
             changes = new Generator(classPath.files()).run(settings(classes, classPath), getLog()::warn);
         } catch (IllegalArgumentException | UncheckedIOException e) {
             String.valueOf(e.getMessage()).lines().forEach(getLog()::error);
-            throw new MojoFailureException("nothing was generated; the lines above say why");
+            throw new MojoFailureException("generation failed; see the errors above");
         }
         tell(changes);
     }
@@ -119,7 +119,7 @@ public final class GenerateMojo extends AbstractMojo {
         }
         String advice = "-Ddavit.baseline.update accepts these changes since the last release";
         if (fails) {
-            throw new MojoFailureException("stored objects would break; " + advice);
+            throw new MojoFailureException("the CRD changes would break stored objects; " + advice);
         }
         getLog().warn(advice);
     }

@@ -58,7 +58,7 @@ final class Generator {
         return switch (problem) {
             case LinkageError e ->
                 new IllegalArgumentException(
-                        "classes cannot be read, since something that they need is missing: " + e, e);
+                        "cannot read the classes because a dependency is missing: " + e, e);
             case TypeNotPresentException e ->
                 new IllegalArgumentException("classes cannot be read: " + e.getMessage(), e);
             case RuntimeException e -> e;

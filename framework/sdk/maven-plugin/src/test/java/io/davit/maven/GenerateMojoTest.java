@@ -135,7 +135,7 @@ class GenerateMojoTest {
                 """);
 
         assertThatThrownBy(goal::execute).isInstanceOf(MojoFailureException.class);
-        assertThat(log).containsExactly("error Fleets.list: no method 'lst' gives this");
+        assertThat(log).containsExactly("error Fleets.list: no method named 'lst' provides this parameter");
     }
 
     @Test
@@ -145,7 +145,7 @@ class GenerateMojoTest {
         goal.updateBaseline = false;
         write("int sailors");
         String change =
-                "ships.example.com v1 spec.crew is gone, and its stored values with it; keep it, or add a version";
+                "ships.example.com v1 spec.crew was removed, so its stored values are pruned; keep it, or add a version";
 
         goal.execute();
         assertThat(log).startsWith("warn " + change);

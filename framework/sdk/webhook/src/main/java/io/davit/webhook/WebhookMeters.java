@@ -44,7 +44,7 @@ final class WebhookMeters {
 
     private Timer timer(String webhook, Verdict verdict) {
         return Timer.builder("controller.runtime.webhook.latency")
-                .description("Time that webhooks take to answer")
+                .description("Latency of webhook requests")
                 .tag("webhook", webhook)
                 .tag("verdict", verdict.word)
                 .serviceLevelObjectives(BUCKETS)

@@ -96,10 +96,10 @@ public final class Webhooks implements SmartLifecycle {
         try {
             if (!registered.await(settings.startTimeout().toNanos(), TimeUnit.NANOSECONDS)
                     && settings.startTimeout().isPositive()) {
-                String why = problem().orElse("they are about to be");
+                String why = problem().orElse("registration is still in progress");
                 stop();
                 throw new IllegalStateException(
-                        "the webhooks are not registered within %s: %s".formatted(settings.startTimeout(), why));
+                        "the webhooks were not registered within %s: %s".formatted(settings.startTimeout(), why));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -166,7 +166,7 @@ public final class Webhooks implements SmartLifecycle {
     private ReviewServer serve(Certificates shown) {
         ReviewServer server = ReviewServer.start(
                 settings.host(), settings.port(), new ServingKeyManager(shown::serving), ReviewLimits.USUAL, answers);
-        LOG.info("Webhooks answer at port {}", server.port());
+        LOG.info("Webhook server is listening on port {}", server.port());
         return server;
     }
 
@@ -183,7 +183,7 @@ public final class Webhooks implements SmartLifecycle {
                 throw e;
             }
             if (!areRegistered()) {
-                LOG.info("The API server asks the webhooks");
+                LOG.info("Registered the webhooks with the API server");
                 registered.countDown();
             }
             shown.refresh();
@@ -225,9 +225,9 @@ public final class Webhooks implements SmartLifecycle {
         boolean matters = areRegistered() || pause.compareTo(LONG_PAUSE) >= 0 || pause.equals(settings.interval());
         if (isRunning() && matters && !message.equals(told)) {
             told = message;
-            LOG.warn("Webhooks {}: {}", areRegistered() ? "cannot be kept up" : "wait to be registered", message);
+            LOG.warn("Webhooks {}: {}", areRegistered() ? "could not be refreshed" : "are not registered yet", message);
         }
-        LOG.debug("Webhooks wait", e);
+        LOG.debug("Webhook registration failed", e);
     }
 
     /** Replicas that stop together still see each other at first, so whoever leaves it to others looks again when all have heard. */
@@ -244,7 +244,7 @@ public final class Webhooks implements SmartLifecycle {
         try {
             return registry.withdraw();
         } catch (RuntimeException e) {
-            LOG.warn("The API server may go on asking the webhooks, which stop: {}", e.getMessage());
+            LOG.warn("Failed to unregister the webhooks on shutdown; the API server may keep calling them: {}", e.getMessage());
             return false;
         }
     }

@@ -178,7 +178,7 @@ class LockOutTest {
         assertThatThrownBy(() -> registration(1)
                         .keep(ServerIdentity.create("policies", HERE, Clock.systemUTC())
                                 .authorities()))
-                .hasMessageStartingWith("the trial failed: ")
+                .hasMessageStartingWith("the connectivity check failed: ")
                 .hasMessageContaining("https://127.0.0.1:1/trial");
         assertThat(run("shop", "nginx")).isNotNull();
 
@@ -297,7 +297,7 @@ class LockOutTest {
         Webhooks webhooks = start();
         assertThatThrownBy(() -> run("shop", "slow"))
                 .hasMessageContaining("failed calling webhook \"image-policy.pods.core\"")
-                .hasMessageContaining("no answer within 2700 ms");
+                .hasMessageContaining("the webhook did not respond within 2700 ms");
         webhooks.stop();
     }
 

@@ -110,7 +110,7 @@ class NodeLogsTest {
 
     @Test
     void asksNobodyWhoOnlyClaimsToBeTheNode() throws IOException, InterruptedException {
-        assertThat(log("elsewhere", "").body()).contains("another certificate than the expected one");
+        assertThat(log("elsewhere", "").body()).contains("does not match the pinned fingerprint");
     }
 
     @Test

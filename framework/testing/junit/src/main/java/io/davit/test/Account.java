@@ -10,16 +10,16 @@ final class Account {
 
     static String of(Explanation last) {
         StringJoiner lines = new StringJoiner("\n  ");
-        lines.add("The last reconcile of %s came because %s:".formatted(last.resource(), last.trigger()));
+        lines.add("The last reconcile of %s ran because %s:".formatted(last.resource(), last.trigger()));
         last.actions()
                 .forEach(action -> lines.add(action.method() + ": " + action.verb() + " " + action.object()
                         + (action.fields().isEmpty() ? "" : " (" + String.join(", ", action.fields()) + ")")));
         last.waitingFor().forEach(problem -> lines.add("not ready: " + problem));
         if (last.actions().isEmpty() && last.waitingFor().isEmpty()) {
-            lines.add("all was as it should be");
+            lines.add("no changes were needed");
         }
         if (last.next() != null) {
-            lines.add("the next one comes at " + last.next());
+            lines.add("the next reconcile is scheduled for " + last.next());
         }
         return lines.toString();
     }

@@ -51,13 +51,13 @@ final class CleanUp {
         places.forEach(place -> run.objects().at(place).delete());
         for (Place place : places) {
             try {
-                new Waits(run).until(place, Expectation.GONE, "is still there");
+                new Waits(run).until(place, Expectation.GONE, "still exists");
             } catch (AssertionError e) {
                 if (e instanceof MissingRights missing) {
                     keep(missing);
                 }
                 LOG.warn(
-                        "After {}: {}\nIts finalizers are removed now.",
+                        "After {}: {}\nRemoving its finalizers.",
                         run.test().getSimpleName(),
                         e.getMessage());
                 release(place);
@@ -88,7 +88,7 @@ final class CleanUp {
                     .at(place)
                     .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"metadata\":{\"finalizers\":null}}");
         } catch (KubernetesClientException e) {
-            LOG.debug("{} went by itself", place, e);
+            LOG.debug("{} was already deleted", place, e);
         }
     }
 }

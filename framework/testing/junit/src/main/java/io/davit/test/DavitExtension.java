@@ -51,7 +51,7 @@ public final class DavitExtension implements BeforeAllCallback, AfterAllCallback
         RunningDavit present = running;
         if (present == null) {
             throw new IllegalStateException(
-                    "Davit runs while a test class runs: register the extension as a static field");
+                    "Davit is started once per test class: register the extension as a static field");
         }
         return present;
     }

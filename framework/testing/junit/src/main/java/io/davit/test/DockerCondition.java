@@ -38,6 +38,6 @@ final class DockerCondition implements ExecutionCondition {
     Optional<String> obstacle() {
         return Optional.ofNullable(image.get())
                 .filter(any -> !docker.getAsBoolean())
-                .map("there is no Docker to run %s in"::formatted);
+                .map("Docker is not available to run %s"::formatted);
     }
 }

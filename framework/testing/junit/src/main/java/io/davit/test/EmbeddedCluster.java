@@ -42,8 +42,8 @@ final class EmbeddedCluster extends SharedCluster {
                 .map(each -> each.start(davit.config("admin"), settings.nodes(), clock, davit.signer()))
                 .toList();
         if (controllers.isEmpty()) {
-            LOG.warn("No controllers are on the class path, so what an owner or a namespace leaves is not deleted."
-                    + " The dependency io.davit:davit-operator-test brings them.");
+            LOG.warn("No controllers are on the class path, so dependents and the contents of deleted namespaces are not garbage collected."
+                    + " Add the dependency io.davit:davit-operator-test to get them.");
         }
     }
 

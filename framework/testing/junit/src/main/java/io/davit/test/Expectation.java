@@ -43,7 +43,7 @@ interface Expectation {
                         ? Optional.empty()
                         : Optional.of("the condition is false");
             } catch (RuntimeException e) {
-                return Optional.of("the condition throws " + e);
+                return Optional.of("the condition threw " + e);
             }
         });
     }
@@ -60,8 +60,8 @@ interface Expectation {
 
     private static String remains(GenericKubernetesResource object) {
         return object.getMetadata().getDeletionTimestamp() == null
-                ? "nobody deletes it"
-                : "it is being deleted and waits for its finalizers "
+                ? "its deletion has not been requested"
+                : "it is terminating, blocked by the finalizers "
                         + object.getMetadata().getFinalizers();
     }
 

@@ -81,7 +81,7 @@ final class FaultExploration {
                     .toList();
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(
-                    "%s is '%s': write one or more of %s".formatted(ONLY, names, List.of(OptionalFault.values())), e);
+                    "%s is '%s': expected one or more of %s".formatted(ONLY, names, List.of(OptionalFault.values())), e);
         }
     }
 
@@ -97,7 +97,7 @@ final class FaultExploration {
         if (present != null) {
             return present.toString();
         }
-        return first == null ? "without a fault" : "without a fault again, to see what is left to chance";
+        return first == null ? "without a fault" : "without a fault again, to detect nondeterministic values";
     }
 
     FaultPlan plan() {
@@ -162,7 +162,7 @@ final class FaultExploration {
         faults.addFirst(Objects.requireNonNull(present));
         keepsProcesses &= cause instanceof TestAbortedException;
         goesOn = true;
-        return new TestAbortedException("is repeated in a new process, since this one has served earlier runs");
+        return new TestAbortedException("will be repeated in a new process, because this one was reused from earlier runs");
     }
 
     private void learn(Usual one, Usual other) {
@@ -170,7 +170,7 @@ final class FaultExploration {
         List<String> differences = both.differences(other.ending());
         if (!differences.isEmpty()) {
             throw new AssertionError(
-                    "Two runs without a fault end differently, so that faults cannot be found by their end:"
+                    "Two runs without a fault end in different states, so there is no baseline to compare faulty runs with:"
                             + lines(differences));
         }
         expected = both;
@@ -184,7 +184,7 @@ final class FaultExploration {
                             fault.toString().equals(each) || fault.seed().equals(each))
                     .findFirst()
                     .orElseThrow(() ->
-                            new AssertionError("@ExploreFaults names \"%s\", which cannot happen here. What can:%s"
+                            new AssertionError("@ExploreFaults names \"%s\", which cannot happen in this test. Possible faults:%s"
                                     .formatted(each, lines(all)))));
         }
         if (System.getProperty(SEED) != null) {
@@ -213,12 +213,12 @@ final class FaultExploration {
         }
         List<String> differences = wanted.differences(run.ending());
         if (!differences.isEmpty() && !healsInTime(run, wanted)) {
-            throw new AssertionError("When %s, the test ends differently:%s\nThe operators wrote:%s%s"
+            throw new AssertionError("When %s, the test ends in a different state:%s\nThe operators wrote:%s%s"
                     .formatted(present, lines(differences), lines(run.plan().writes()), again()));
         }
         if (!run.plan().isDone()) {
             goesOn = true;
-            throw new TestAbortedException("this time the operators did not come to it");
+            throw new TestAbortedException("the operators did not reach the fault in this run");
         }
     }
 
@@ -233,7 +233,7 @@ final class FaultExploration {
 
     private String again() {
         PlannedFault fault = Objects.requireNonNull(present);
-        return "\nTo try this fault alone: @ExploreFaults(\"%s\"), or run this test with -D%s=%s"
+        return "\nTo inject only this fault: @ExploreFaults(\"%s\"), or run this test with -D%s=%s"
                 .formatted(fault, SEED, fault.seed());
     }
 

@@ -29,7 +29,7 @@ final class FaultExtension implements TestTemplateInvocationContextProvider {
     @Override
     public boolean supportsTestTemplate(ExtensionContext context) {
         if (!TestContextAnnotationUtils.hasAnnotation(context.getRequiredTestClass(), OperatorTest.class)) {
-            throw new IllegalStateException("@ExploreFaults needs an @OperatorTest around it: "
+            throw new IllegalStateException("@ExploreFaults requires an @OperatorTest class: "
                     + context.getRequiredTestClass().getSimpleName());
         }
         return true;

@@ -41,7 +41,7 @@ final class Findings {
             notReady(place, explained).ifPresent(found::add);
             events(place.namespace()).ifPresent(found::add);
         } catch (KubernetesClientException e) {
-            found.add("nor can the cluster be asked: " + e.getMessage());
+            found.add("the cluster could not be queried either: " + e.getMessage());
         }
         return found.toString();
     }
@@ -57,7 +57,7 @@ final class Findings {
             return "There is no " + place.kind() + where;
         }
         String more = names.size() > NAMES ? " and " + (names.size() - NAMES) + " more" : "";
-        return "Of kind " + place.kind() + " there are" + where + ": "
+        return "Existing " + place.kind() + " objects" + where + ": "
                 + names.stream().limit(NAMES).collect(Collectors.joining(", ")) + more;
     }
 
@@ -100,7 +100,7 @@ final class Findings {
                         .filter(ready -> !ready.isTrue())
                         .map(ready -> "\n  " + Place.of(object) + ": " + ready))
                 .collect(Collectors.joining());
-        return all.isEmpty() ? Optional.empty() : Optional.of("Not ready either:" + all);
+        return all.isEmpty() ? Optional.empty() : Optional.of("Also not ready:" + all);
     }
 
     private Optional<String> events(@Nullable String namespace) {

@@ -122,7 +122,7 @@ final class LiveCluster implements TestCluster {
     @Override
     public Condition awaitReason(HasMetadata object, String reason) {
         GenericKubernetesResource found = Objects.requireNonNull(waits.until(
-                place(object), Expectation.notReady(reason), "does not say that it is not ready for reason " + reason));
+                place(object), Expectation.notReady(reason), "does not report Ready=False with reason " + reason));
         return ReadyCondition.of(found).orElseThrow().asCondition();
     }
 
@@ -134,7 +134,7 @@ final class LiveCluster implements TestCluster {
 
     @Override
     public void awaitGone(HasMetadata object) {
-        waits.until(place(object), Expectation.gone(object), "is not gone");
+        waits.until(place(object), Expectation.gone(object), "still exists");
     }
 
     @Override

@@ -49,7 +49,7 @@ final class Manifest {
                 String expected = name.startsWith("/")
                         ? name
                         : "/" + test.getPackageName().replace('.', '/') + "/" + name;
-                throw new IllegalArgumentException("no file '%s' beside %s: put it at src/test/resources%s"
+                throw new IllegalArgumentException("no file '%s' in the package of %s: put it at src/test/resources%s"
                         .formatted(name, test.getSimpleName(), expected));
             }
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);

@@ -9,6 +9,6 @@ final class MissingRights extends AssertionError {
 
     /** @param refusals a sentence each */
     MissingRights(List<String> refusals) {
-        super("the operators lack rights:\n  " + String.join("\n  ", refusals));
+        super("the operators lack permissions:\n  " + String.join("\n  ", refusals));
     }
 }

@@ -48,7 +48,7 @@ record ObjectAccess(
                 .findFirst()
                 .map(resource -> ResourceDefinitionContext.fromApiResource(apiVersion, resource))
                 .orElseThrow(() -> new IllegalArgumentException(
-                        "the cluster has no kind %s in %s; is its CustomResourceDefinition there?"
+                        "the cluster has no kind %s in %s; is its CustomResourceDefinition installed?"
                                 .formatted(kind, apiVersion)));
     }
 

@@ -158,14 +158,14 @@ final class OperatorAccount implements DisposableBean {
         while (!isGranted(right)) {
             if (System.nanoTime() > end) {
                 throw new IllegalStateException(
-                        "the cluster does not follow the role of the service account %s/%s in %s"
+                        "the cluster did not apply the role of the service account %s/%s in %s"
                                 .formatted(HOME, name, PATIENCE));
             }
             try {
                 Thread.sleep(PAUSE);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
-                throw new IllegalStateException("interrupted while a service account gets its rights", e);
+                throw new IllegalStateException("interrupted while waiting for a service account's permissions", e);
             }
         }
     }

@@ -52,7 +52,7 @@ final class RightsReport {
         unused().forEach(right -> unused.computeIfAbsent(String.join("; ", right.reasons()), any -> new ArrayList<>())
                 .add(describe(right)));
         unused.forEach((reason, rights) ->
-                LOG.info("{}: no test needed the right to {}", reason, String.join(", or to ", rights)));
+                LOG.info("{}: no test needed permission to {}", reason, String.join(", or to ", rights)));
     }
 
     /** Such as {@code get pods/log}. */
@@ -66,7 +66,7 @@ final class RightsReport {
         FoundRights after = before.after(all(TestedRights::told), unused(), all(TestedRights::beyond));
         if (!after.equals(before)) {
             RightsFile.write(RightsFile.USUAL, after);
-            LOG.info("{} says now what tests found out about the operators' rights", RightsFile.USUAL);
+            LOG.info("Updated {} with the permissions that the tests recorded", RightsFile.USUAL);
         }
     }
 

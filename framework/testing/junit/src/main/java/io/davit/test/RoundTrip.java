@@ -49,7 +49,7 @@ public final class RoundTrip {
         Class<?>[] versions = GenericTypeResolver.resolveTypeArguments(conversion.getClass(), Conversion.class);
         if (versions == null) {
             throw new IllegalArgumentException(
-                    conversion.getClass().getSimpleName() + " does not say between which classes it converts");
+                    conversion.getClass().getSimpleName() + " does not declare the type arguments of Conversion");
         }
         stored = (Class<? extends CustomResource<?, ?>>) versions[0];
         other = (Class<? extends CustomResource<?, ?>>) versions[1];
@@ -100,13 +100,13 @@ public final class RoundTrip {
             JsonNode expected = asWritten(object, from);
             JsonNode back = asWritten(conversions.convert(converted, HasMetadata.getApiVersion(from)), from);
             if (!back.equals(expected)) {
-                throw new AssertionError("%s loses something on its way to %s and back:%n%s%nbecomes%n%s%nand then%n%s"
+                throw new AssertionError("%s loses data in a conversion to %s and back:%n%s%nbecomes%n%s%nand then%n%s"
                         .formatted(
                                 HasMetadata.getVersion(from), HasMetadata.getVersion(to), expected, converted, back));
             }
         } catch (JsonProcessingException | RuntimeException e) {
             throw new AssertionError(
-                    "%s cannot become %s: %s%n%s"
+                    "%s cannot be converted to %s: %s%n%s"
                             .formatted(
                                     HasMetadata.getVersion(from), HasMetadata.getVersion(to), e.getMessage(), object),
                     e);

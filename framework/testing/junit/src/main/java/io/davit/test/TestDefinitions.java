@@ -62,8 +62,8 @@ final class TestDefinitions {
                 return;
             }
             throw new IllegalStateException(
-                    ("the cluster at %s has another CustomResourceDefinition %s than the application's"
-                                    + " classes describe; install theirs or delete it, since tests do not change what others made")
+                    ("the cluster at %s has a CustomResourceDefinition %s that differs from what the application's"
+                                    + " classes describe; update or delete it, because tests do not modify CRDs that they did not install")
                             .formatted(client.getMasterUrl(), name));
         }
         definition.forceConflicts().fieldManager(MANAGER).serverSideApply();

@@ -25,7 +25,7 @@ public record TestNodes(int count, String manifests) {
         }
         Path file = Path.of(value);
         if (!Files.isRegularFile(file)) {
-            throw new IllegalArgumentException("write a number such as 1, or a file with manifests of nodes");
+            throw new IllegalArgumentException("expected a number such as 1, or a file with Node manifests");
         }
         return new TestNodes(0, SavedText.read("the nodes' file", file));
     }

@@ -48,7 +48,7 @@ record TestSettings(
         Optional<String> mode = setting(RIGHTS, System::getProperty, System::getenv);
         if (mode.isPresent() && !mode.get().equals("update")) {
             throw new IllegalArgumentException(
-                    "%s is '%s': 'update' is all that it can be".formatted(RIGHTS, mode.get()));
+                    "%s is '%s': the only supported value is 'update'".formatted(RIGHTS, mode.get()));
         }
         return mode.isPresent();
     }
@@ -90,7 +90,7 @@ record TestSettings(
         Path file = Path.of(value);
         if (!Files.isReadable(file) || Files.isDirectory(file)) {
             throw new IllegalArgumentException(
-                    "%s is '%s': no file that can be read at %s".formatted(KUBECONFIG, value, file.toAbsolutePath()));
+                    "%s is '%s': no readable file at %s".formatted(KUBECONFIG, value, file.toAbsolutePath()));
         }
         return file;
     }
@@ -120,6 +120,6 @@ record TestSettings(
         } catch (DateTimeParseException e) {
             // told below
         }
-        throw new IllegalArgumentException("%s is '%s': write 30s or 2m".formatted(TIMEOUT, value));
+        throw new IllegalArgumentException("%s is '%s': expected a duration such as 30s or 2m".formatted(TIMEOUT, value));
     }
 }

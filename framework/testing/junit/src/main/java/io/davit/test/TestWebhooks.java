@@ -74,7 +74,7 @@ record TestWebhooks(SharedCluster cluster, String name, Map<String, Object> prop
 
     /** The remedy to append if this startup failure is a failed webhook registration; otherwise empty. */
     static String remedy(String failure) {
-        return failure.startsWith("the webhooks are not registered")
+        return failure.startsWith("the webhooks were not registered")
                 ? ". Set -D%s to the address at which the API server reaches this JVM, or to none to test without webhooks"
                         .formatted(TestSettings.WEBHOOK_ADDRESS)
                 : "";

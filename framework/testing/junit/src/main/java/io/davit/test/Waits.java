@@ -33,7 +33,7 @@ final class Waits {
      */
     @Nullable
     GenericKubernetesResource until(Place place, Expectation expectation, String otherwise) {
-        AtomicReference<String> instead = new AtomicReference<>("nothing is known of it");
+        AtomicReference<String> instead = new AtomicReference<>("its state is unknown");
         CompletableFuture<List<GenericKubernetesResource>> met = objects.at(place)
                 .informOnCondition(found -> {
                     Optional<String> unmet = expectation.unmet(found.isEmpty() ? null : found.getFirst());
@@ -102,7 +102,7 @@ final class Waits {
             }
         }
         new Findings(run).fight().ifPresent(fight -> {
-            throw new AssertionError("the operators are quiet only because a fight was stopped: " + fight);
+            throw new AssertionError("the operators are idle only because a write loop was throttled: " + fight);
         });
     }
 

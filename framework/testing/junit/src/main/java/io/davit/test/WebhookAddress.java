@@ -20,7 +20,7 @@ record WebhookAddress(String host, int port) {
 
     /** @throws IllegalArgumentException unless the value is {@code HOST} or {@code HOST:PORT} */
     static WebhookAddress parse(String value) {
-        String usage = "write a host with an optional port, such as 192.168.1.5 or [fd00::5]:9443, or none";
+        String usage = "expected a host with an optional port, such as 192.168.1.5 or [fd00::5]:9443, or none";
         try {
             URI uri = new URI("https://" + value);
             if (uri.getHost() == null

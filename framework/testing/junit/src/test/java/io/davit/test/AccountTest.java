@@ -26,13 +26,13 @@ class AccountTest {
                         List.of(new Problem(
                                 "login", Problem.Severity.WAITING, "Missing", "Secret a/ca does not exist"))))
                 .isEqualTo("""
-                        The last reconcile of WebPage a/hello came because WebPage changed:
+                        The last reconcile of WebPage a/hello ran because WebPage changed:
                           html: changed ConfigMap a/hello (data.text)
                           not ready: login: Secret a/ca does not exist""");
     }
 
     @Test
     void saysWhenThereWasNothingToDo() {
-        assertThat(of(List.of(), List.of())).endsWith("\n  all was as it should be");
+        assertThat(of(List.of(), List.of())).endsWith("\n  no changes were needed");
     }
 }

@@ -9,7 +9,7 @@ class DockerConditionTest {
     @Test
     void skipsTestsOnK3sWithoutDocker() {
         assertThat(new DockerCondition(() -> "rancher/k3s:v1.35.1-k3s1", () -> false).obstacle())
-                .contains("there is no Docker to run rancher/k3s:v1.35.1-k3s1 in");
+                .contains("Docker is not available to run rancher/k3s:v1.35.1-k3s1");
         assertThat(new DockerCondition(() -> "rancher/k3s:v1.35.1-k3s1", () -> true).obstacle())
                 .isEmpty();
     }

@@ -183,7 +183,7 @@ class GivenClusterTest {
                     .singleElement()
                     .asString()
                     .contains(
-                            "webhooks are not registered",
+                            "webhooks were not registered",
                             "" + taken.getLocalPort(),
                             "Set -Ddavit.test.webhook-address");
         }

@@ -70,8 +70,8 @@ class OperatorRightsTest {
     }
 
     private static final String SENTENCE = "Curious.look \\(OperatorRightsTest.java:\\d+\\) may not get endpoints:"
-            + " no method returns or names them; name them in a @Related method,"
-            + " or write @RbacRule\\(resources = \"endpoints\", verbs = \"get\"\\) on Curious";
+            + " no method returns or references them; reference them in a @Related method,"
+            + " or add @RbacRule\\(resources = \"endpoints\", verbs = \"get\"\\) to Curious";
 
     @Test
     void namesTheRightThatWouldHaveAllowedARequest(@Autowired Curious curious, @Autowired TestRun run) {

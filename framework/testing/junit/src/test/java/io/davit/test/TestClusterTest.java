@@ -126,7 +126,7 @@ class TestClusterTest {
         cluster.apply("settings.yaml");
         assertThatThrownBy(() -> cluster.get(ConfigMap.class, "setings"))
                 .hasMessage("ConfigMap setings does not exist."
-                        + " Of kind ConfigMap there are in namespace nameswhatisthereinstead: more-settings, settings");
+                        + " Existing ConfigMap objects in namespace nameswhatisthereinstead: more-settings, settings");
         assertThatThrownBy(() -> cluster.get(Secret.class, "login"))
                 .hasMessage("Secret login does not exist. There is no Secret in namespace nameswhatisthereinstead");
     }
@@ -151,9 +151,9 @@ class TestClusterTest {
                         ConfigMap.class,
                         "settings",
                         it -> Integer.parseInt(it.getMetadata().getName()) > 0))
-                .hasMessageContaining("the condition throws java.lang.NumberFormatException");
+                .hasMessageContaining("the condition threw java.lang.NumberFormatException");
         assertThatThrownBy(() -> impatient.awaitGone(cluster.get(ConfigMap.class, "settings")))
-                .hasMessageContaining("ConfigMap settings is not gone after 0.3 s: nobody deletes it");
+                .hasMessageContaining("ConfigMap settings still exists after 0.3 s: its deletion has not been requested");
     }
 
     @Test

@@ -51,7 +51,7 @@ class TestSettingsTest {
         assertThat(of(Map.of("davit.test.k3s", "rancher/k3s")).webhooks()).isEqualTo(WebhookAddress.DOCKER_HOST);
         for (String invalid : List.of("https://example.com", "example.com/path", "example.com:70000", "a b", ":1")) {
             assertThatThrownBy(() -> webhooks(invalid))
-                    .hasMessageStartingWith("davit.test.webhook-address is '%s': write a host", invalid);
+                    .hasMessageStartingWith("davit.test.webhook-address is '%s': expected a host", invalid);
         }
     }
 
@@ -63,10 +63,10 @@ class TestSettingsTest {
     @Test
     void refusesWhatCannotBeMeant() {
         assertThatThrownBy(() -> of(Map.of("davit.test.kubeconfig", "no/such/file")))
-                .hasMessageContaining("davit.test.kubeconfig is 'no/such/file': no file that can be read at /");
+                .hasMessageContaining("davit.test.kubeconfig is 'no/such/file': no readable file at /");
         assertThatThrownBy(() -> of(Map.of("davit.test.timeout", "soon")))
-                .hasMessage("davit.test.timeout is 'soon': write 30s or 2m");
+                .hasMessage("davit.test.timeout is 'soon': expected a duration such as 30s or 2m");
         assertThatThrownBy(() -> of(Map.of("davit.test.nodes", "some")))
-                .hasMessage("davit.test.nodes is 'some': write a number such as 1, or a file with manifests of nodes");
+                .hasMessage("davit.test.nodes is 'some': expected a number such as 1, or a file with Node manifests");
     }
 }

@@ -68,7 +68,7 @@ public class LaunchTest {
         Path theirs = Files.writeString(temp.resolve("config"), "kind: Config\ncontexts:\n- name: production\n");
 
         assertThatThrownBy(() -> Launch.of(inMemory(0, "config")))
-                .hasMessageContaining(theirs + " has entries that are not Davit's");
+                .hasMessageContaining(theirs + " has entries that Davit did not write");
     }
 
     private Launch.Plan inData() {

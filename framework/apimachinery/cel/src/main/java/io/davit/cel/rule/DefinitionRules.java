@@ -97,7 +97,7 @@ public final class DefinitionRules implements RuleChecker {
             toldTooMany = true;
             errors.forbidden(
                     path,
-                    "the rules of a definition, counted again for every default above them, must not be more than "
+                    "the number of rules in a CRD, counted once more for each enclosing default, must not exceed "
                             + MOST_EXPRESSIONS);
         }
     }

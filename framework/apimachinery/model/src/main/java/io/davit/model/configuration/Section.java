@@ -162,7 +162,7 @@ public final class Section {
     public long number(String name, long whenAbsent) {
         JsonNode value = read(name);
         if (!isAbsent(value) && !value.isIntegralNumber()) {
-            errors.invalid(at(name), "must be a whole number, not " + typeOf(value));
+            errors.invalid(at(name), "must be an integer, not " + typeOf(value));
         }
         return value.isIntegralNumber() ? value.asLong(whenAbsent) : whenAbsent;
     }

@@ -82,7 +82,7 @@ public final class Json {
         if (parse(bytes) instanceof ObjectNode object) {
             return object;
         }
-        throw ApiException.badRequest("a JSON object is needed");
+        throw ApiException.badRequest("expected a JSON object");
     }
 
     /** Compact UTF-8 bytes, without a newline, and with {@code <}, {@code >} and {@code &} escaped, as in Kubernetes. */

@@ -27,7 +27,7 @@ public final class DistinguishedName {
                 }
             }
         } catch (NamingException e) {
-            throw new IllegalArgumentException("not a name of X.500: " + name, e);
+            throw new IllegalArgumentException("not an X.500 distinguished name: " + name, e);
         }
         return List.copyOf(values);
     }

@@ -180,7 +180,7 @@ public final class ManagedFields {
         try {
             return ownership.apply(live, applied, present, applier, true);
         } catch (Conflicts impossible) {
-            throw new IllegalStateException("an apply that is forced has no conflicts", impossible);
+            throw new IllegalStateException("a forced apply cannot have conflicts", impossible);
         }
     }
 

@@ -38,7 +38,7 @@ final class PlanReader {
     OperatorPlan read() {
         if (methods.isEmpty()) {
             throw new OperatorMistakes(List.of(type.getSimpleName()
-                    + ": no method says what should exist; annotate one with @Desired, @External or @Reported"));
+                    + ": no method declares a desired state; annotate one with @Desired, @External or @Reported"));
         }
         methods.forEach(this::readable);
         stopIfMistaken();
@@ -77,7 +77,7 @@ final class PlanReader {
 
     private void readable(Method method) {
         if (Modifier.isPrivate(method.getModifiers()) || Modifier.isStatic(method.getModifiers())) {
-            mistakes.add(at(method) + " is private or static; make it an instance method without a modifier");
+            mistakes.add(at(method) + " is private or static; make it a package-private instance method");
         }
         if (method.getParameterCount() == 0) {
             mistakes.add(at(method) + " has no parameters; the first one is the resource");
@@ -93,7 +93,7 @@ final class PlanReader {
         Class<?> first = methods.getFirst().getParameterTypes()[0];
         methods.stream()
                 .filter(method -> method.getParameterTypes()[0] != first)
-                .forEach(method -> mistakes.add("%s takes a %s first, %s a %s; an operator is for one kind"
+                .forEach(method -> mistakes.add("%s takes a %s first, %s a %s; an operator reconciles only one kind"
                         .formatted(
                                 at(method),
                                 method.getParameterTypes()[0].getSimpleName(),
@@ -107,7 +107,7 @@ final class PlanReader {
         methods.stream()
                 .filter(method -> !names.add(method.getName()))
                 .forEach(method ->
-                        mistakes.add(at(method) + " exists twice; parameters are named like methods, so rename one"));
+                        mistakes.add(at(method) + " is overloaded; parameters are resolved by method name, so rename one"));
     }
 
     private Step step(Method method) {
@@ -127,7 +127,7 @@ final class PlanReader {
         }
         if (parameter.getType() == Admission.class) {
             if (role(method) != Role.CHECK) {
-                mistakes.add(at(method) + " takes an Admission; only a @Check method is asked about a write");
+                mistakes.add(at(method) + " takes an Admission; only a @Check method receives admission requests");
             } else if (!isOfTheSameKind(method, parameter)) {
                 mistakes.add(otherKind(at(method), method));
             }
@@ -136,7 +136,7 @@ final class PlanReader {
         Shape wanted = Shape.of(parameter.getParameterizedType());
         Method source = sources.get(parameter.getName());
         if (source == null) {
-            mistakes.add("%s: no method '%s' gives this%s"
+            mistakes.add("%s: no method named '%s' provides this parameter%s"
                     .formatted(at(method), parameter.getName(), suggestion(method, parameter.getName(), wanted)));
             return new Input.Time();
         }
@@ -164,7 +164,7 @@ final class PlanReader {
 
     static String otherKind(String at, Method method) {
         String kind = method.getParameterTypes()[0].getSimpleName();
-        return "%s takes a %s; take Admission<%s> beside it".formatted(at, kind, kind);
+        return "%s takes a %s; declare Admission<%s> as its second parameter".formatted(at, kind, kind);
     }
 
     private void progress(Method method, Parameter parameter) {
@@ -173,7 +173,7 @@ final class PlanReader {
         if (role(method) != Role.EXTERNAL) {
             mistakes.add(at(method) + " takes a Progress; only an @External method runs in the background");
         } else if (Shape.of(parameter.getParameterizedType()).type() != returned) {
-            mistakes.add("%s reports another type than it returns; take Progress<%s>"
+            mistakes.add("%s reports a different type than it returns; declare Progress<%s>"
                     .formatted(at(method), returned.getSimpleName()));
         }
     }
@@ -181,7 +181,7 @@ final class PlanReader {
     private void previous(Method method, Parameter parameter, Shape wanted, Shape given) {
         Shape.Many many = given.many() == Shape.Many.LIST ? Shape.Many.LIST : Shape.Many.OPTIONAL;
         if (wanted.many() != many) {
-            mistakes.add("%s: '%s' is what the method gave before, and may not exist yet; take %s"
+            mistakes.add("%s: '%s' is the method's previous result, which may not exist yet; declare it as %s"
                     .formatted(at(method), parameter.getName(), new Shape(many, given.type())));
         }
     }
@@ -189,12 +189,12 @@ final class PlanReader {
     private void result(Method method, Parameter parameter, Shape wanted, Shape given) {
         boolean list = given.many() == Shape.Many.LIST;
         if (list != (wanted.many() == Shape.Many.LIST)) {
-            mistakes.add("%s: '%s' gives %s; take %s"
-                    .formatted(at(method), parameter.getName(), list ? "any number" : "one object", given));
+            mistakes.add("%s: '%s' returns %s; declare it as %s"
+                    .formatted(at(method), parameter.getName(), list ? "a list" : "one object", given));
         } else if (given.many() == Shape.Many.OPTIONAL && wanted.many() == Shape.Many.ONE) {
-            mistakes.add("%s: '%s' may be absent; take %s".formatted(at(method), parameter.getName(), given));
+            mistakes.add("%s: '%s' may be absent; declare it as %s".formatted(at(method), parameter.getName(), given));
         } else if (role(method) == Role.CLEANUP && wanted.many() == Shape.Many.ONE) {
-            mistakes.add("%s: '%s' may be missing during a cleanup; take %s"
+            mistakes.add("%s: '%s' may be missing during cleanup; declare it as %s"
                     .formatted(at(method), parameter.getName(), new Shape(Shape.Many.OPTIONAL, given.type())));
         }
     }
@@ -216,14 +216,14 @@ final class PlanReader {
                 OperatorPlan.annotation(type).map(Operator::name).filter(name -> !name.isEmpty());
         if (given.isEmpty() && !CustomResource.class.isAssignableFrom(resource)) {
             mistakes.add(
-                    "%s: %s is not a custom resource; say @Operator(name = \"…\"), which labels the objects it makes"
+                    "%s: %s is not a custom resource; set @Operator(name = \"…\"), which is used to label the objects it creates"
                             .formatted(type.getSimpleName(), resource.getSimpleName()));
             return "";
         }
         String name = given.orElseGet(() -> HasMetadata.getFullResourceName(resource));
         if (!OperatorName.isValid(name)) {
             mistakes.add(
-                    "%s: '%s' cannot be an operator's name; use at most 120 lower case letters, digits, '-' and '.'"
+                    "%s: '%s' is not a valid operator name; use at most 120 lower case letters, digits, '-' and '.'"
                             .formatted(type.getSimpleName(), name));
         }
         return name;
@@ -235,7 +235,7 @@ final class PlanReader {
             if (HasMetadata.class.isAssignableFrom(kind)) {
                 kinds.add(kind.asSubclass(HasMetadata.class));
             } else {
-                mistakes.add("%s: retired names %s, which is not a kind"
+                mistakes.add("%s: retired lists %s, which is not a kind"
                         .formatted(type.getSimpleName(), kind.getSimpleName()));
             }
         }

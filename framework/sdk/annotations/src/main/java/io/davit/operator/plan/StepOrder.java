@@ -25,7 +25,7 @@ final class StepOrder {
                     .filter(step -> step.takes().noneMatch(open::containsKey))
                     .findFirst();
             if (next.isEmpty()) {
-                mistakes.add(type.getSimpleName() + "." + circle(open) + " wait for each other");
+                mistakes.add(type.getSimpleName() + "." + circle(open) + " form a dependency cycle");
                 return List.of();
             }
             ordered.add(next.get());

@@ -74,14 +74,14 @@ final class StepRules {
 
     private void takesTheResourceAlone(Step step) {
         if (step.inputs().stream().skip(1).anyMatch(input -> !(input instanceof Input.Asked))) {
-            mistakes.add(at(step) + " takes the resource alone; " + reason(step.role()));
+            mistakes.add(at(step) + " must take only the resource; " + reason(step.role()));
         }
     }
 
     private static String reason(Role role) {
         return role == Role.RELATED
-                ? "it also answers which resources a changed object concerns"
-                : "it runs before anything else is known";
+                ? "it is also used to map a changed object to its resources"
+                : "it runs before all other methods";
     }
 
     private void returnsAKind(Step step) {
@@ -95,7 +95,7 @@ final class StepRules {
     private void part(Step step) {
         String part = step.desired().value();
         if (!part.isEmpty() && !PART.matcher(part).matches()) {
-            mistakes.add("%s: '%s' is a suffix of names; use at most 30 lower case letters, digits and '-'"
+            mistakes.add("%s: '%s' is not a valid name suffix; use at most 30 lower case letters, digits and '-'"
                     .formatted(at(step), part));
         }
     }
@@ -108,21 +108,21 @@ final class StepRules {
 
     private void external(Step step) {
         if (!step.external().keep() && steps.stream().noneMatch(other -> other.role() == Role.CLEANUP)) {
-            mistakes.add(at(step) + " is outside; add @Cleanup or keep = true");
+            mistakes.add(at(step) + " manages an external resource; add a @Cleanup method or set keep = true");
         }
         if (Interval.parse(step.external().every()).isEmpty()) {
-            mistakes.add("%s: every is '%s'; write 30s, 10m or 1h"
+            mistakes.add("%s: every = '%s' is not a valid interval; use a value such as 30s, 10m or 1h"
                     .formatted(at(step), step.external().every()));
         }
         if (step.external().endless() && !step.runsInBackground()) {
-            mistakes.add(at(step) + " is endless; add a parameter Progress, to report what it has come to");
+            mistakes.add(at(step) + " is endless; add a Progress parameter to report its result");
         }
     }
 
     /** Checks that a method returning the spec or status uses the type that the resource class declares. */
     private void returns(Step step, int argument, String what) {
         if (!CustomResource.class.isAssignableFrom(resource)) {
-            mistakes.add("%s: %s is not a custom resource, so %s is not the operator's to return"
+            mistakes.add("%s: %s is not a custom resource, so the operator cannot return %s"
                     .formatted(at(step), resource.getSimpleName(), what));
             return;
         }
@@ -156,7 +156,7 @@ final class StepRules {
                 && !HasMetadata.class.isAssignableFrom(
                         Shape.of(parameter.getParameterizedType()).type())) {
             mistakes.add(
-                    "%s: only objects of the cluster can be @Ready, not '%s'".formatted(at(step), parameter.getName()));
+                    "%s: @Ready applies only to Kubernetes objects, not to '%s'".formatted(at(step), parameter.getName()));
         }
     }
 
@@ -171,7 +171,7 @@ final class StepRules {
         parts.values().stream().filter(same -> same.size() > 1).forEach(same -> {
             String names = same.stream().map(Step::name).sorted().collect(Collectors.joining(" and ."));
             String last = same.stream().map(Step::name).sorted().toList().getLast();
-            mistakes.add("%s.%s both make a %s; say @Desired(\"%s\")"
+            mistakes.add("%s.%s both return a %s; distinguish them with @Desired(\"%s\")"
                     .formatted(
                             type.getSimpleName(),
                             names,

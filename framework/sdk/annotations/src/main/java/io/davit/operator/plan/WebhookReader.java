@@ -37,10 +37,10 @@ final class WebhookReader {
         Webhook settings = Objects.requireNonNull(type.getAnnotation(Webhook.class), () -> type + " has no @Webhook");
         List<Method> methods = PlanReader.annotated(type);
         if (methods.isEmpty()) {
-            mistakes.add(type.getSimpleName() + ": no method answers; annotate one with @Check or @Defaults");
+            mistakes.add(type.getSimpleName() + ": no admission methods found; annotate one with @Check or @Defaults");
         }
         if (!OperatorName.isValid(settings.name())) {
-            mistakes.add("%s: '%s' cannot be a webhook's name; use at most 120 lower case letters, digits, '-' and '.'"
+            mistakes.add("%s: '%s' is not a valid webhook name; use at most 120 lower case letters, digits, '-' and '.'"
                     .formatted(type.getSimpleName(), settings.name()));
         }
         List<Step> steps = methods.stream().map(this::step).toList();
@@ -54,9 +54,9 @@ final class WebhookReader {
         Role role = Role.of(method).orElseThrow();
         Shape gives = Shape.of(method.getGenericReturnType());
         if (role != Role.CHECK && role != Role.DEFAULTS) {
-            mistakes.add(at(method) + " belongs to an @Operator; a webhook has @Check and @Defaults methods");
+            mistakes.add(at(method) + " is allowed only in an @Operator; a webhook has only @Check and @Defaults methods");
         } else if (Modifier.isPrivate(method.getModifiers()) || Modifier.isStatic(method.getModifiers())) {
-            mistakes.add(at(method) + " is private or static; make it an instance method without a modifier");
+            mistakes.add(at(method) + " is private or static; make it a package-private instance method");
         } else if (isOfOneKind(method) && role == Role.DEFAULTS) {
             returnsTheObject(method);
         }
@@ -71,13 +71,13 @@ final class WebhookReader {
         if (!HasMetadata.class.isAssignableFrom(kind)
                 || Modifier.isAbstract(kind.getModifiers())
                 || HasMetadata.getVersion(kind) == null) {
-            mistakes.add("%s: the first parameter must be one kind, such as Pod; nobody is asked about all kinds"
+            mistakes.add("%s: the first parameter must be a concrete kind, such as Pod; a webhook cannot match all kinds"
                     .formatted(at(method)));
             return false;
         }
         String group = HasMetadata.getGroup(kind);
         if (NEVER.contains(group) || UNASKED.equals(group)) {
-            mistakes.add("%s: webhooks are not asked about a %s, since one that fails would lock everybody out"
+            mistakes.add("%s: webhooks cannot intercept %s, because a failing one would lock out all users"
                     .formatted(at(method), kind.getSimpleName()));
             return false;
         }
@@ -96,13 +96,13 @@ final class WebhookReader {
 
     private Input asked(Method method, Role role, Parameter parameter) {
         if (role != Role.CHECK || parameter.getType() != Admission.class) {
-            mistakes.add("%s: '%s' is given by nobody; %s"
+            mistakes.add("%s: '%s' is not a supported parameter; %s"
                     .formatted(
                             at(method),
                             parameter.getName(),
                             role == Role.CHECK
                                     ? "a @Check method takes the object and an Admission"
-                                    : "a @Defaults method takes the object alone"));
+                                    : "a @Defaults method takes only the object"));
         } else if (!PlanReader.isOfTheSameKind(method, parameter)) {
             mistakes.add(PlanReader.otherKind(at(method), method));
         }

@@ -160,15 +160,15 @@ class OperatorPlanTest {
     void tellsAllMistakesWithTheirRemedies() {
         assertThat(mistakesOf(Misspelt.class))
                 .containsExactlyInAnyOrder(
-                        "Misspelt.server: no method 'htm' gives this; did you mean 'html'?",
+                        "Misspelt.server: no method named 'htm' provides this parameter; did you mean 'html'?",
                         "Misspelt.server: 'html' is a ConfigMap, not a Secret",
-                        "Misspelt.worker: 'worker' is what the method gave before, and may not exist yet; take Optional<Deployment>",
-                        "Misspelt.status: 'door' may be absent; take Optional<Service>",
+                        "Misspelt.worker: 'worker' is the method's previous result, which may not exist yet; declare it as Optional<Deployment>",
+                        "Misspelt.status: 'door' may be absent; declare it as Optional<Service>",
                         "Misspelt.status returns String; the status or a Condition of Page is Status",
-                        "Misspelt.outside is outside; add @Cleanup or keep = true",
-                        "Misspelt.any takes the resource alone; it also answers which resources a changed object concerns",
+                        "Misspelt.outside manages an external resource; add a @Cleanup method or set keep = true",
+                        "Misspelt.any must take only the resource; it is also used to map a changed object to its resources",
                         "Misspelt.any returns HasMetadata; return one kind, such as ConfigMap, an Optional or a List of it",
-                        "Misspelt.server and .worker both make a Deployment; say @Desired(\"worker\")");
+                        "Misspelt.server and .worker both return a Deployment; distinguish them with @Desired(\"worker\")");
     }
 
     static class Circle {
@@ -190,7 +190,7 @@ class OperatorPlanTest {
 
     @Test
     void namesTheMethodsThatWaitForEachOther() {
-        assertThat(mistakesOf(Circle.class)).containsExactly("Circle.b and .c wait for each other");
+        assertThat(mistakesOf(Circle.class)).containsExactly("Circle.b and .c form a dependency cycle");
     }
 
     static class Namespaces {
@@ -221,7 +221,7 @@ class OperatorPlanTest {
     @Test
     void aCleanupTakesWhatIsLeft() {
         assertThat(mistakesOf(Late.class))
-                .containsExactly("Late.drop: 'html' may be missing during a cleanup; take Optional<ConfigMap>");
+                .containsExactly("Late.drop: 'html' may be missing during cleanup; declare it as Optional<ConfigMap>");
     }
 
     private static List<String> mistakesOf(Class<?> type) {

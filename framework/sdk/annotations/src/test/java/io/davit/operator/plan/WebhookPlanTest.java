@@ -82,15 +82,15 @@ class WebhookPlanTest {
                 .isInstanceOf(OperatorMistakes.class)
                 .message()
                 .isEqualToNormalizingNewlines("""
-                        BadRules: 'Bad Rules' cannot be a webhook's name; use at most 120 lower case letters, digits, '-' and '.'
-                        BadRules.all: the first parameter must be one kind, such as Pod; nobody is asked about all kinds
-                        BadRules.every: the first parameter must be one kind, such as Pod; nobody is asked about all kinds
-                        BadRules.login: webhooks are not asked about a TokenReview, since one that fails would lock everybody out
-                        BadRules.made belongs to an @Operator; a webhook has @Check and @Defaults methods
-                        BadRules.odd: 'text' is given by nobody; a @Check method takes the object and an Admission
-                        BadRules.other takes a Service; take Admission<Service> beside it
-                        BadRules.rights: webhooks are not asked about a SubjectAccessReview, since one that fails would lock everybody out
+                        BadRules: 'Bad Rules' is not a valid webhook name; use at most 120 lower case letters, digits, '-' and '.'
+                        BadRules.all: the first parameter must be a concrete kind, such as Pod; a webhook cannot match all kinds
+                        BadRules.every: the first parameter must be a concrete kind, such as Pod; a webhook cannot match all kinds
+                        BadRules.login: webhooks cannot intercept TokenReview, because a failing one would lock out all users
+                        BadRules.made is allowed only in an @Operator; a webhook has only @Check and @Defaults methods
+                        BadRules.odd: 'text' is not a supported parameter; a @Check method takes the object and an Admission
+                        BadRules.other takes a Service; declare Admission<Service> as its second parameter
+                        BadRules.rights: webhooks cannot intercept SubjectAccessReview, because a failing one would lock out all users
                         BadRules.text returns String; return the Pod with its defaults""");
-        assertThatThrownBy(() -> WebhookPlan.of(Empty.class)).hasMessageContaining("no method answers");
+        assertThatThrownBy(() -> WebhookPlan.of(Empty.class)).hasMessageContaining("no admission methods found");
     }
 }

@@ -35,7 +35,7 @@ final class ChartFolder {
         try {
             if (Files.exists(main) ? !Files.readString(main).startsWith(MADE) : !isEmpty(folder)) {
                 throw new IllegalArgumentException(
-                        "chart: %s has files that were not made for a chart by Davit; name a folder of its own"
+                        "chart: %s contains files that Davit did not generate; use a dedicated directory"
                                 .formatted(folder));
             }
         } catch (IOException e) {

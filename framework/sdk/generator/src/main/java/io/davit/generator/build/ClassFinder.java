@@ -100,7 +100,7 @@ final class ClassFinder {
         } catch (ClassNotFoundException | LinkageError e) {
             if (!optional) {
                 throw new IllegalArgumentException(
-                        "%s cannot be loaded: %s; is everything that it needs on the class path?".formatted(name, e),
+                        "%s cannot be loaded: %s; are all of its dependencies on the class path?".formatted(name, e),
                         e);
             }
         }

@@ -52,7 +52,7 @@ final class DefinitionFiles {
             // Not a CRD; reported below.
         }
         throw new IllegalArgumentException(
-                "%s: no CustomResourceDefinition; a baseline has the definitions of the last release, one in each file"
+                "%s: not a CustomResourceDefinition; a baseline must contain the CRDs of the last release, one per file"
                         .formatted(name));
     }
 }

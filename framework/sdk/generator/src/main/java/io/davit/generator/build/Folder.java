@@ -33,7 +33,7 @@ record Folder(Path path) {
         try {
             return Files.readString(file);
         } catch (CharacterCodingException e) {
-            throw new IllegalArgumentException(file + " is no text in UTF-8", e);
+            throw new IllegalArgumentException(file + " is not valid UTF-8 text", e);
         }
     }
 

@@ -78,7 +78,7 @@ record Settings(
         Set<String> unknown = new TreeSet<>(given.keySet());
         unknown.removeAll(KNOWN);
         if (!unknown.isEmpty()) {
-            throw new IllegalArgumentException("unknown setting %s; known are %s"
+            throw new IllegalArgumentException("unknown setting %s; known settings are %s"
                     .formatted(String.join(", ", unknown), String.join(", ", new TreeSet<>(KNOWN))));
         }
     }

@@ -51,13 +51,13 @@ record WebhookClasses(boolean any, Set<String> converted) {
     private static Stream<String> unasked(Class<?> type) {
         if (type.isAnnotationPresent(Webhook.class)) {
             return Stream.of(
-                    type.getSimpleName() + " is a @Webhook, which nobody asks without io.davit:davit-webhook; add it");
+                    type.getSimpleName() + " is a @Webhook, which requires io.davit:davit-webhook; add the dependency");
         }
         return type.isAnnotationPresent(Operator.class)
                 ? OperatorPlan.of(type).steps().stream()
                         .filter(Step::isForAdmissionOnly)
                         .map(step ->
-                                "%s.%s takes an Admission, which nobody gives without io.davit:davit-webhook; add it"
+                                "%s.%s takes an Admission, which requires io.davit:davit-webhook; add the dependency"
                                         .formatted(type.getSimpleName(), step.name()))
                 : Stream.empty();
     }

@@ -37,15 +37,15 @@ public final class BreakingChanges {
             CustomResourceDefinition before, @org.jspecify.annotations.Nullable CustomResourceDefinition after) {
         String name = before.getMetadata().getName();
         if (after == null) {
-            add(name, "is gone, and nobody looks after its resources", "keep the class until no cluster has any");
+            add(name, "was removed, so its resources are no longer reconciled", "keep the class until no cluster has any");
             return;
         }
         if (!Objects.equals(before.getSpec().getScope(), after.getSpec().getScope())) {
             add(
                     name,
-                    "changes its scope to %s, which the API server refuses"
+                    "changes its scope to %s, which the API server rejects"
                             .formatted(after.getSpec().getScope()),
-                    "make a new kind");
+                    "define a new kind");
         }
         if (!before.getSpec()
                 .getNames()
@@ -53,7 +53,7 @@ public final class BreakingChanges {
                 .equals(after.getSpec().getNames().getKind())) {
             add(
                     name,
-                    "changes its kind to %s, which the API server refuses"
+                    "changes its kind to %s, which the API server rejects"
                             .formatted(after.getSpec().getNames().getKind()),
                     "say @Kind(\"%s\")".formatted(before.getSpec().getNames().getKind()));
         }
@@ -68,14 +68,14 @@ public final class BreakingChanges {
         if (same.isEmpty() && Boolean.TRUE.equals(before.getStorage())) {
             add(
                     place,
-                    "is gone, but objects are stored in it",
-                    "keep it with @Version(storage = false) until every cluster has stored them anew");
+                    "was removed, but objects are stored in this version",
+                    "keep it with @Version(storage = false) until every cluster has migrated them");
             return;
         }
         if (Boolean.TRUE.equals(before.getServed())
                 && same.filter(version -> Boolean.TRUE.equals(version.getServed()))
                         .isEmpty()) {
-            add(place, "is no longer served", "say @Version(deprecated = true), and remove it a release later");
+            add(place, "is no longer served", "set @Version(deprecated = true), and remove it a release later");
         }
         same.ifPresent(after -> {
             new SchemaComparison(place, found).compare(schema(before), schema(after));
@@ -86,14 +86,14 @@ public final class BreakingChanges {
     private void subresources(
             String place, CustomResourceDefinitionVersion before, CustomResourceDefinitionVersion after) {
         if (hasScale(before) && !hasScale(after)) {
-            add(place, "can no longer be scaled, and autoscalers fail", "keep @SpecReplicas and @StatusReplicas");
+            add(place, "loses its scale subresource, which breaks autoscalers", "keep @SpecReplicas and @StatusReplicas");
         }
         before.getSelectableFields().stream()
                 .map(SelectableField::getJsonPath)
                 .filter(path -> after.getSelectableFields().stream()
                         .noneMatch(field -> field.getJsonPath().equals(path)))
                 .forEach(path ->
-                        add(place + " " + path.substring(1), "can no longer be selected", "keep @SelectableField"));
+                        add(place + " " + path.substring(1), "is no longer a selectable field", "keep @SelectableField"));
     }
 
     private static boolean hasScale(CustomResourceDefinitionVersion version) {

@@ -17,9 +17,9 @@ import org.jspecify.annotations.Nullable;
 /** Finds values that a new schema rejects or prunes but the old one accepted. */
 final class SchemaComparison {
 
-    private static final String RENAME = "add a field with another name, or a version";
+    private static final String RENAME = "add a field with a different name, or add a version";
     private static final String KEEP = "keep it, or add a version";
-    private static final String CORRECT = "correct stored objects before, or add a version";
+    private static final String CORRECT = "fix the stored objects first, or add a version";
 
     /** The types and formats to which each one can be widened without rejecting stored values. */
     private static final Map<String, Set<String>> WIDER = Map.of(
@@ -75,7 +75,7 @@ final class SchemaComparison {
             if (present.containsKey(name)) {
                 compare(field, schema, present.get(name));
             } else if (!keepsUnknown(after) && after.getAdditionalProperties() == null && !isStatus(field)) {
-                add(field, "is gone, and its stored values with it", KEEP);
+                add(field, "was removed, so its stored values are pruned", KEEP);
             }
         });
         after.getRequired().stream()
@@ -83,10 +83,10 @@ final class SchemaComparison {
                 .filter(name -> !present.containsKey(name) || present.get(name).getDefault() == null)
                 .forEach(name -> add(
                         path + "." + name,
-                        "is required now, and objects without it can no longer be changed",
+                        "is now required, so objects without it can no longer be updated",
                         "give it a @Default"));
         if (keepsUnknown(before) && !keepsUnknown(after)) {
-            add(path, "no longer keeps fields that it does not know", KEEP);
+            add(path, "no longer preserves unknown fields", KEEP);
         }
     }
 
@@ -111,7 +111,7 @@ final class SchemaComparison {
                     before.getAdditionalProperties().getSchema(),
                     after.getAdditionalProperties().getSchema());
         } else if (!keepsUnknown(after)) {
-            add(path, "no longer keeps any key", RENAME);
+            add(path, "no longer accepts arbitrary keys", RENAME);
         }
     }
 
@@ -129,7 +129,7 @@ final class SchemaComparison {
         patterns(after)
                 .filter(pattern -> !TypeLimits.isOfAType(pattern))
                 .filter(pattern -> patterns(before).noneMatch(pattern::equals))
-                .forEach(pattern -> add(path, "has to match %s now".formatted(pattern), CORRECT));
+                .forEach(pattern -> add(path, "must now match %s".formatted(pattern), CORRECT));
         after.getXKubernetesValidations().stream()
                 .filter(rule -> before.getXKubernetesValidations().stream()
                         .noneMatch(other -> other.getRule().equals(rule.getRule())))
@@ -147,7 +147,7 @@ final class SchemaComparison {
 
     private void values(String path, List<JsonNode> before, List<JsonNode> after) {
         if (before.isEmpty() && !after.isEmpty()) {
-            add(path, "accepts only %s now".formatted(text(after)), CORRECT);
+            add(path, "now accepts only %s".formatted(text(after)), CORRECT);
             return;
         }
         List<JsonNode> gone = new ArrayList<>(before);
@@ -167,13 +167,13 @@ final class SchemaComparison {
 
     private void least(String path, String what, @Nullable Number before, @Nullable Number after) {
         if (after != null && (before == null || after.doubleValue() > before.doubleValue())) {
-            add(path, "has a %s of at least %s now".formatted(what, text(after)), CORRECT);
+            add(path, "now requires a %s of at least %s".formatted(what, text(after)), CORRECT);
         }
     }
 
     private void most(String path, String what, @Nullable Number before, @Nullable Number after) {
         if (after != null && (before == null || after.doubleValue() < before.doubleValue())) {
-            add(path, "has a %s of at most %s now".formatted(what, text(after)), CORRECT);
+            add(path, "now requires a %s of at most %s".formatted(what, text(after)), CORRECT);
         }
     }
 
@@ -186,7 +186,7 @@ final class SchemaComparison {
         String format = after.getFormat();
         boolean unnamed = before == null && "integer".equals(after.getType());
         if (format != null && !unnamed && !isWider(Objects.requireNonNullElse(before, ""), format)) {
-            add(path, "has to be of format %s now".formatted(format), CORRECT);
+            add(path, "now requires the format %s".formatted(format), CORRECT);
         }
     }
 
@@ -203,7 +203,7 @@ final class SchemaComparison {
             String what = type.equals("map")
                     ? "element with the same " + String.join(" and ", after.getXKubernetesListMapKeys())
                     : "element";
-            add(path, "accepts no %s twice now".formatted(what), CORRECT);
+            add(path, "now rejects a duplicate %s".formatted(what), CORRECT);
         }
     }
 

@@ -22,7 +22,7 @@ public final class ChartValues {
         }
         if (values == null || schema == null || !isObject(schema)) {
             throw new IllegalArgumentException(
-                    "chart: further values need both %s and %s, a JSON object with the schema of each value by its name"
+                    "chart: additional values require both %s and %s, a JSON object with the schema of each value by its name"
                             .formatted(EXTRA_VALUES, EXTRA_SCHEMA));
         }
         add(files, values, schema);

@@ -59,7 +59,7 @@ final class Keywords {
                 schema.setMaxProperties(narrower(schema.getMaxProperties(), max, Math::min));
             }
             default -> {
-                return Optional.of("it has no size");
+                return Optional.of("the value is not a string, list or map");
             }
         }
         return Optional.empty();
@@ -74,7 +74,7 @@ final class Keywords {
 
     private Optional<String> atLeast(BigDecimal value, boolean inclusive, @Nullable String message) {
         if (isNoNumber()) {
-            return Optional.of("it is no number");
+            return Optional.of("the value is not a number");
         }
         Edge edge = Edge.from(value, inclusive, type.equals("integer"));
         if (message == null) {
@@ -87,7 +87,7 @@ final class Keywords {
 
     private Optional<String> atMost(BigDecimal value, boolean inclusive, @Nullable String message) {
         if (isNoNumber()) {
-            return Optional.of("it is no number");
+            return Optional.of("the value is not a number");
         }
         Edge edge = Edge.to(value, inclusive, type.equals("integer"));
         if (message == null) {
@@ -104,7 +104,7 @@ final class Keywords {
 
     private Optional<String> equal(boolean value) {
         if (!type.equals("boolean")) {
-            return Optional.of("it is neither true nor false");
+            return Optional.of("the value is not a boolean");
         }
         schema.setEnum(List.of(BooleanNode.valueOf(value)));
         return Optional.empty();
@@ -112,7 +112,7 @@ final class Keywords {
 
     private Optional<String> matches(String expression, @Nullable String message) {
         if (!type.equals("string") || schema.getFormat() != null) {
-            return Optional.of("it is no plain text");
+            return Optional.of("the value is not a plain string");
         }
         if (message != null && expression.length() <= LONGEST_IN_RULE) {
             rule("self.matches(" + quoted(expression) + ")", message);

@@ -33,7 +33,7 @@ final class ServerPattern {
         StringBuilder letters = new StringBuilder();
         for (String flag : flags) {
             if (!FLAGS.containsKey(flag)) {
-                return new Limit.Unchecked("its regular expressions (RE2) have no flag " + flag);
+                return new Limit.Unchecked("its regular expression engine (RE2) does not support the flag " + flag);
             }
             letters.append(FLAGS.get(flag));
         }
@@ -42,7 +42,7 @@ final class ServerPattern {
             Pattern.compile(translated);
             return new Limit.Matches((letters.isEmpty() ? "" : "(?" + letters + ")") + anchored(translated, flags));
         } catch (PatternSyntaxException e) {
-            return new Limit.Unchecked("its regular expressions (RE2) have no "
+            return new Limit.Unchecked("its regular expression engine (RE2) does not support "
                     + (e.getPattern().isEmpty() ? e.getDescription() : e.getPattern()));
         }
     }

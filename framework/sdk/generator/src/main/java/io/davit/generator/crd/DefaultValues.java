@@ -27,7 +27,7 @@ final class DefaultValues {
         if (!form(type).test(value)) {
             complaints.mistake("%s: the default '%s' is not of type %s", place, written, type);
         } else if (!schema.getEnum().isEmpty() && !schema.getEnum().contains(value)) {
-            complaints.mistake("%s: the default '%s' is none of %s", place, written, values(schema));
+            complaints.mistake("%s: the default '%s' is not one of %s", place, written, values(schema));
         }
         schema.setDefault(value);
     }

@@ -49,7 +49,7 @@ final class DefinitionReader {
     private void checkName(Class<?> kind) {
         if (HasMetadata.getGroup(kind) == null || HasMetadata.getVersion(kind) == null) {
             mistakes.add(
-                    "%s has no group or version; say @Group(\"example.com\") with a domain of yours and @Version(\"v1\")"
+                    "%s has no group or version; add @Group(\"example.com\") with a domain that you own, and @Version(\"v1\")"
                             .formatted(kind.getSimpleName()));
         }
     }
@@ -69,9 +69,9 @@ final class DefinitionReader {
         if (stored.size() != 1) {
             mistakes.add(
                     stored.isEmpty()
-                            ? "%s: no version is stored; say @Version(storage = true) on one of %s"
+                            ? "%s: no storage version; set @Version(storage = true) on one of %s"
                                     .formatted(name, simple(kinds))
-                            : "%s: %s are all stored; say @Version(storage = false) on all but one"
+                            : "%s: %s are all storage versions; set @Version(storage = false) on all but one"
                                     .formatted(name, simple(stored)));
         }
     }

@@ -53,7 +53,7 @@ final class Deserialization {
             complaints.mistake(
                     type.isAbstract()
                             ? "%s: Jackson cannot tell which %s to create; add @JsonTypeInfo(use = NAME, property = \"type\") and @JsonSubTypes to it"
-                            : "%s: Jackson cannot create a %s; make it a record, or add a constructor without parameters or a @JsonCreator",
+                            : "%s: Jackson cannot create a %s; make it a record, or add a no-argument constructor or a @JsonCreator",
                     place,
                     name);
         } catch (JsonMappingException | IllegalArgumentException e) {

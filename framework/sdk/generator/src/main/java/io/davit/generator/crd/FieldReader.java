@@ -140,7 +140,7 @@ final class FieldReader {
         Constraints.of(annotations)
                 .applyTo(schema, !place.isRepeated())
                 .forEach(why ->
-                        complaints.warning("%s: the API server does not check a constraint, since %s", place, why));
+                        complaints.warning("%s: the API server cannot enforce a constraint, because %s", place, why));
     }
 
     private static boolean isRequired(BeanProperty field, JSONSchemaProps schema) {

@@ -112,7 +112,7 @@ final class SchemaReader {
     JSONSchemaProps visit(JavaType type, Place place) {
         if (place.around().contains(type.getRawClass())) {
             complaints.mistake(
-                    "%s: a %s contains itself, which no schema can say; end it with "
+                    "%s: a %s is recursive, which a CRD schema cannot express; limit it with "
                             + "@SchemaSwap(originalType = %s.class, fieldName = \"%s\", depth = 3) on %s",
                     place,
                     type.getRawClass().getSimpleName(),

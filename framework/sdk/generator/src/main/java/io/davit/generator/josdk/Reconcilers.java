@@ -74,7 +74,7 @@ public final class Reconcilers {
         try {
             return annotation.annotationType().getMethod(attribute).invoke(annotation);
         } catch (NoSuchMethodException | IllegalAccessException | InvocationTargetException e) {
-            throw new IllegalStateException("this release of java-operator-sdk is not known: " + annotation, e);
+            throw new IllegalStateException("unsupported version of java-operator-sdk: " + annotation, e);
         }
     }
 }

@@ -42,7 +42,7 @@ final class Escalation {
                 .anyMatch(each -> each.equals(verb) || each.equals("*"));
         if (!isSaid) {
             warnings.accept("""
-                    %s.%s hands out rights, which the API server refuses to who lacks them; say which: \
+                    %s.%s grants permissions, which the API server denies unless the operator holds them; add \
                     @RbacRule(apiGroups = "%s", resources = "%s", resourceNames = …, verbs = "%s")""".formatted(
                             plan.type().getSimpleName(),
                             step.name(),

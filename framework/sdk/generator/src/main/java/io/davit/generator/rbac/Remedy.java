@@ -96,7 +96,7 @@ public final class Remedy {
      */
     public String of(Refused refused) {
         Caller by = refused.by();
-        String rule = "write %s on %s".formatted(annotation(refused), by == null ? only() : by.type());
+        String rule = "add %s to %s".formatted(annotation(refused), by == null ? only() : by.type());
         String because = because(refused);
         return "%s may not %s %s%s%s"
                 .formatted(
@@ -104,7 +104,7 @@ public final class Remedy {
                         listed(refused.verbs()),
                         refused.resource() + (refused.name().isEmpty() ? "" : " " + refused.name()),
                         refused.elsewhere() && !isOfTheCluster(refused) ? " outside of the watched namespaces" : "",
-                        because.isEmpty() ? "; if it has to, " + rule : ": " + because + ", or " + rule);
+                        because.isEmpty() ? "; if that is intended, " + rule : ": " + because + ", or " + rule);
     }
 
     private String operators() {
@@ -112,7 +112,7 @@ public final class Remedy {
     }
 
     private String only() {
-        return names.size() == 1 ? operators() : "the class that asks for it";
+        return names.size() == 1 ? operators() : "the class that sends the request";
     }
 
     private static boolean isOfTheCluster(Refused refused) {
@@ -129,18 +129,18 @@ public final class Remedy {
         if (all.isEmpty()) {
             return writes
                     ? "no method returns them; return them from a @Desired method"
-                    : "no method returns or names them; name them in a @Related method";
+                    : "no method returns or references them; reference them in a @Related method";
         }
         if (refused.elsewhere() && !isOfTheCluster(refused)) {
-            return listed(all) + " means those in the resource's namespace; say anyNamespace = true";
+            return listed(all) + " covers only the resource's namespace; set anyNamespace = true";
         }
         if (writes && methods(refused, step -> step.role() == Role.DESIRED).isEmpty()) {
-            return listed(all) + " only names them; return them from a @Desired method";
+            return listed(all) + " only references them; return them from a @Desired method";
         }
         List<String> keeping = methods(
                 refused, step -> step.role() == Role.DESIRED && step.desired().keep());
         return refused.verbs().contains("delete") && !keeping.isEmpty()
-                ? listed(keeping) + " keeps them; leave out keep = true"
+                ? listed(keeping) + " keeps them; remove keep = true"
                 : "";
     }
 

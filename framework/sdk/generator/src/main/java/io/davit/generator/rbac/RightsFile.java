@@ -27,15 +27,15 @@ public final class RightsFile {
     public static final Path USUAL = Path.of("src/main/rights.yaml");
 
     private static final String TITLE = """
-            # What tests found out about the rights of this application's operators. Tests with -Ddavit.rights=update bring it up to date.
+            # RBAC permissions of this application's operators, as recorded by tests. Run the tests with -Ddavit.rights=update to update this file.
             """;
     private static final String NEEDED = """
 
-            # Requests needed these, and no class tells of them. The chart grants them.
+            # Used by requests, but not declared by any class. The chart grants them.
             """;
     private static final String UNNEEDED = """
 
-            # Classes ask for these, and no test needed them. The chart grants them as long as you don't write "granted: false".
+            # Declared by classes, but not used by any test. The chart grants them unless you set "granted: false".
             """;
 
     private static final String BETWEEN_REASONS = "; ";
@@ -110,7 +110,7 @@ public final class RightsFile {
                             .toList());
         } catch (UnrecognizedPropertyException e) {
             throw new IllegalArgumentException(
-                    "%s: unknown field '%s'; known are %s"
+                    "%s: unknown field '%s'; known fields are %s"
                             .formatted(file, e.getPropertyName(), e.getKnownPropertyIds()),
                     e);
         } catch (JsonProcessingException e) {

@@ -105,7 +105,7 @@ class GenerationTest {
 
         assertThatThrownBy(this::generate)
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("has files that were not made for a chart by Davit");
+                .hasMessageContaining("contains files that Davit did not generate");
         assertThat(read("chart/Chart.yaml")).isEqualTo("name: mine");
     }
 
@@ -175,7 +175,7 @@ class GenerationTest {
 
         assertThat(generate())
                 .containsExactly(
-                        "webpages.example.com v1 spec.font is gone, and its stored values with it; keep it, or add a version");
+                        "webpages.example.com v1 spec.font was removed, so its stored values are pruned; keep it, or add a version");
 
         settings.put("update", "true");
         assertThat(generate()).hasSize(1);
@@ -188,7 +188,7 @@ class GenerationTest {
 
         assertThatThrownBy(this::generate)
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageStartingWith("values.yaml: no CustomResourceDefinition");
+                .hasMessageStartingWith("values.yaml: not a CustomResourceDefinition");
     }
 
     @Operator
@@ -205,7 +205,7 @@ class GenerationTest {
 
         assertThatThrownBy(this::generate)
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageStartingWith("Mistaken.html: no method 'other' gives this");
+                .hasMessageStartingWith("Mistaken.html: no method named 'other' provides this parameter");
         assertThat(project.resolve("definitions")).doesNotExist();
     }
 
@@ -232,9 +232,9 @@ class GenerationTest {
 
         assertThatThrownBy(this::generate)
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("Colours is a @Webhook, which nobody asks without io.davit:davit-webhook; add it")
+                .hasMessageContaining("Colours is a @Webhook, which requires io.davit:davit-webhook; add the dependency")
                 .hasMessageContaining(
-                        "Owners.owner takes an Admission, which nobody gives without io.davit:davit-webhook; add it");
+                        "Owners.owner takes an Admission, which requires io.davit:davit-webhook; add the dependency");
     }
 
     @Group("cert-manager.io")

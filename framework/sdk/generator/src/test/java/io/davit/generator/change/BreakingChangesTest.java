@@ -26,29 +26,29 @@ class BreakingChangesTest {
             {x-kubernetes-int-or-string: true} | {type: string} | changes from int-or-string to string
             {type: string} | {x-kubernetes-preserve-unknown-fields: true} |
             {type: integer} | {type: integer, format: int32} |
-            {type: integer, format: int64} | {type: integer, format: int32} | has to be of format int32 now
+            {type: integer, format: int64} | {type: integer, format: int32} | now requires the format int32
             {type: integer, format: int32} | {type: integer, format: int64} |
-            {type: string} | {type: string, format: duration} | has to be of format duration now
+            {type: string} | {type: string, format: duration} | now requires the format duration
             {type: string, enum: [A, B]} | {type: string, enum: [B, C]} | no longer accepts A
             {type: string, enum: [A]} | {type: string} |
-            {type: string} | {type: string, enum: [A, B]} | accepts only A, B now
-            {type: string, pattern: a} | {type: string, pattern: b} | has to match b now
+            {type: string} | {type: string, enum: [A, B]} | now accepts only A, B
+            {type: string, pattern: a} | {type: string, pattern: b} | must now match b
             {type: string, pattern: a} | {type: string, allOf: [{pattern: a}]} |
-            {type: string} | {type: string, minLength: 1} | has a length of at least 1 now
-            {type: string, maxLength: 5} | {type: string, maxLength: 4} | has a length of at most 4 now
+            {type: string} | {type: string, minLength: 1} | now requires a length of at least 1
+            {type: string, maxLength: 5} | {type: string, maxLength: 4} | now requires a length of at most 4
             {type: integer, minimum: 1} | {type: integer, minimum: 0} |
-            {type: integer, maximum: 10} | {type: integer, maximum: 5} | has a value of at most 5 now
+            {type: integer, maximum: 10} | {type: integer, maximum: 5} | now requires a value of at most 5
             {type: string, nullable: true} | {type: string} | no longer accepts null
             {type: string} | {type: string, x-kubernetes-validations: [{rule: r, message: be nice}]} | has a new rule: be nice
             {type: array, items: {type: string}} | {type: array, items: {type: integer}} | [*] changes from string to integer
-            {type: array, items: {type: string}} | {type: array, x-kubernetes-list-type: set, items: {type: string}} | accepts no element twice now
-            {type: object, properties: {a: {type: string}}} | {type: object} | .a is gone, and its stored values with it
+            {type: array, items: {type: string}} | {type: array, x-kubernetes-list-type: set, items: {type: string}} | now rejects a duplicate element
+            {type: object, properties: {a: {type: string}}} | {type: object} | .a was removed, so its stored values are pruned
             {type: object, properties: {a: {type: string}}} | {type: object, x-kubernetes-preserve-unknown-fields: true} |
             {type: object} | {type: object, properties: {a: {type: string}}} |
-            {type: object} | {type: object, properties: {a: {type: string}}, required: [a]} | .a is required now, and objects without it can no longer be changed
+            {type: object} | {type: object, properties: {a: {type: string}}, required: [a]} | .a is now required, so objects without it can no longer be updated
             {type: object} | {type: object, properties: {a: {type: string, default: b}}, required: [a]} |
             {type: object, additionalProperties: {type: string}} | {type: object, additionalProperties: {type: integer}} | [*] changes from string to integer
-            {type: object, additionalProperties: {type: string}} | {type: object, properties: {a: {type: string}}} | no longer keeps any key
+            {type: object, additionalProperties: {type: string}} | {type: object, properties: {a: {type: string}}} | no longer accepts arbitrary keys
             """)
     void tellsWhatStoredValuesMeet(String before, String after, String problem) {
         List<BreakingChange> changes = BreakingChanges.between(List.of(field(before)), List.of(field(after)));
@@ -99,8 +99,8 @@ class BreakingChangesTest {
                 .map(BreakingChange::toString)
                 .containsExactly(
                         "cronjobs.batch.example.com v2 is no longer served; "
-                                + "say @Version(deprecated = true), and remove it a release later",
-                        "webpages.example.com is gone, and nobody looks after its resources; "
+                                + "set @Version(deprecated = true), and remove it a release later",
+                        "webpages.example.com was removed, so its resources are no longer reconciled; "
                                 + "keep the class until no cluster has any");
     }
 

@@ -131,7 +131,7 @@ class DefinitionsTest {
                 .hasMessageContaining("webpages.example.com: its versions differ in their scope: Cluster (OtherPage), "
                         + "Namespaced (WebPage)")
                 .hasMessageContaining(
-                        "OtherPage and WebPage are all stored; say @Version(storage = false) on all but one");
+                        "OtherPage and WebPage are all storage versions; set @Version(storage = false) on all but one");
     }
 
     @Group("example.com")

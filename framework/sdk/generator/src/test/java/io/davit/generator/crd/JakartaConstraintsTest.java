@@ -184,8 +184,8 @@ class JakartaConstraintsTest {
     @Test
     void tellsWhatTheServerCannotCheck() {
         assertThat(warnings)
-                .containsExactly("Thing.spec.ahead: the API server does not check a constraint, "
-                        + "since its regular expressions (RE2) have no (?=");
+                .containsExactly("Thing.spec.ahead: the API server cannot enforce a constraint, "
+                        + "since its regular expression engine (RE2) does not support (?=");
     }
 
     private String answer(ObjectNode spec) {

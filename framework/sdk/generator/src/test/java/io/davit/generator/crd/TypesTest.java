@@ -92,7 +92,7 @@ class TypesTest {
     void cannotContainThemselves() {
         assertThatThrownBy(() -> spec(Disk.class))
                 .isInstanceOf(DefinitionMistakes.class)
-                .hasMessage("Disk.spec.folders[*]: a Folder contains itself, which no schema can say; end it with "
+                .hasMessage("Disk.spec.folders[*]: a Folder is recursive, which a CRD schema cannot express; limit it with "
                         + "@SchemaSwap(originalType = Folder.class, fieldName = \"folders\", depth = 3) on Disk");
     }
 
@@ -135,7 +135,7 @@ class TypesTest {
                 .isInstanceOf(DefinitionMistakes.class)
                 .hasMessage("""
                         Mistaken.spec.number: the default 'ten' is not of type integer
-                        Mistaken.spec.size: the default 'HUGE' is none of SMALL, large
+                        Mistaken.spec.size: the default 'HUGE' is not one of SMALL, large
                         Mistaken.spec.list: the default '[' is not of type array""");
     }
 

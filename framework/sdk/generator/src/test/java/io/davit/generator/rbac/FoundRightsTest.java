@@ -86,7 +86,7 @@ class FoundRightsTest {
         RightsFile.write(file, found);
         assertThat(RightsFile.read(file)).isEqualTo(found);
         assertThat(Files.readString(file)).contains("""
-                # Requests needed these, and no class tells of them. The chart grants them.
+                # Used by requests, but not declared by any class. The chart grants them.
                 needed:
                 - apiGroups:
                   - ''

@@ -37,19 +37,19 @@ class RemedyTest {
     void aKindThatNoMethodReturns() {
         assertThat(remedy(new Refused(List.of("create", "patch"), "networking.k8s.io", "ingresses", "", false, null)))
                 .isEqualTo("Shops may not create or patch ingresses: no method returns them;"
-                        + " return them from a @Desired method, or write @RbacRule(apiGroups = \"networking.k8s.io\","
-                        + " resources = \"ingresses\", verbs = {\"create\", \"patch\"}) on Shops");
+                        + " return them from a @Desired method, or add @RbacRule(apiGroups = \"networking.k8s.io\","
+                        + " resources = \"ingresses\", verbs = {\"create\", \"patch\"}) to Shops");
     }
 
     @Test
     void aKindThatMethodsUseOtherwise() {
         assertThat(remedy(new Refused(List.of("patch"), "", "secrets", "", false, null)))
-                .startsWith("Shops may not patch secrets: Shops.issuer only names them;");
+                .startsWith("Shops may not patch secrets: Shops.issuer only references them;");
         assertThat(remedy(new Refused(List.of("delete"), "", "configmaps", "", false, null)))
-                .startsWith("Shops may not delete configmaps: Shops.settings keeps them; leave out keep = true");
+                .startsWith("Shops may not delete configmaps: Shops.settings keeps them; remove keep = true");
         assertThat(remedy(new Refused(List.of("list"), "", "secrets", "", true, null)))
                 .startsWith("Shops may not list secrets outside of the watched namespaces: Shops.issuer means those")
-                .contains("say anyNamespace = true", "verbs = \"list\", allNamespaces = true)");
+                .contains("set anyNamespace = true", "verbs = \"list\", allNamespaces = true)");
     }
 
     @Test
@@ -58,11 +58,11 @@ class RemedyTest {
 
         assertThat(remedy(new Refused(List.of("get"), "", "pods/log", "", false, logs)))
                 .isEqualTo("RemedyTest.read (RemedyTest.java:7) may not get pods/log;"
-                        + " if it has to, write @RbacRule(resources = \"pods/log\", verbs = \"get\") on RemedyTest");
+                        + " if that is intended, add @RbacRule(resources = \"pods/log\", verbs = \"get\") to RemedyTest");
         assertThat(remedy(
                         new Refused(List.of("bind"), "rbac.authorization.k8s.io", "clusterroles", "admin", true, null)))
-                .isEqualTo("Shops may not bind clusterroles admin; if it has to,"
+                .isEqualTo("Shops may not bind clusterroles admin; if that is intended,"
                         + " write @RbacRule(apiGroups = \"rbac.authorization.k8s.io\", resources = \"clusterroles\","
-                        + " resourceNames = \"admin\", verbs = \"bind\") on Shops");
+                        + " resourceNames = \"admin\", verbs = \"bind\") to Shops");
     }
 }

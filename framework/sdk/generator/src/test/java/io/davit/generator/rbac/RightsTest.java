@@ -115,7 +115,7 @@ class RightsTest {
         assertThat(warnings)
                 .singleElement()
                 .asString()
-                .startsWith("Tenants.admins hands out rights, which the API server refuses to who lacks them");
+                .startsWith("Tenants.admins grants permissions, which the API server denies unless the operator holds them");
     }
 
     private static List<String> verbs(Class<?> type) {

@@ -128,7 +128,7 @@ public final class Operators implements SmartLifecycle {
                 Causes.outOfMemory(e).ifPresent(Causes::report);
                 String message = Causes.describe(e);
                 if (active && !message.equals(problems.put(name, message))) {
-                    LOG.warn("Operators wait{}: {}", clusters.size() > 1 ? " for cluster " + name : "", message);
+                    LOG.warn("Operators are waiting{}: {}", clusters.size() > 1 ? " for cluster " + name : "", message);
                     LOG.debug("Operators wait", e);
                 }
             }

@@ -414,7 +414,7 @@ class LifecycleTest {
                         .conditions()
                         .getFirst()
                         .getMessage())
-                .contains("ConfigMap default/hammer isn't Tool hammer's");
+                .contains("ConfigMap default/hammer already exists and does not belong to Tool hammer");
         assertThat(server.client()
                         .configMaps()
                         .inNamespace("default")
@@ -449,7 +449,7 @@ class LifecycleTest {
 
         TestServer.await(
                 "an Event names the ConfigMap",
-                () -> events("key").anyMatch(message -> message.contains("ConfigMap default/key isn't Secret key's")));
+                () -> events("key").anyMatch(message -> message.contains("ConfigMap default/key already exists and does not belong to Secret key")));
     }
 
     private static Stream<String> events(String about) {

@@ -129,15 +129,15 @@ class MessagesTest {
                 Arguments.of(
                         new WebPage(),
                         "hello",
-                        "ConfigMap a/hello isn't WebPage hello's; delete it or choose another name"),
+                        "ConfigMap a/hello already exists and does not belong to WebPage hello; delete it or choose another name"),
                 Arguments.of(
                         new Copy(),
                         "x",
-                        "Copies.copy: Secret b/x is in another namespace; if meant, anyNamespace = true"),
+                        "Copies.copy: Secret b/x is in another namespace; set anyNamespace = true if that is intended"),
                 Arguments.of(
                         new CronJob(),
                         "r",
-                        "CronJobs.runs changed Job a/r, which is shared; change a copy: job.edit()"));
+                        "CronJobs.runs changed Job a/r, which is a shared cached object; modify a copy: job.edit()"));
     }
 
     @ParameterizedTest

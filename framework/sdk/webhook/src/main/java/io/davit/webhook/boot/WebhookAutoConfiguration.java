@@ -87,7 +87,7 @@ public final class WebhookAutoConfiguration {
     MeterBinder webhookRegistrationGauge(ObjectProvider<Webhooks> webhooks) {
         return meters -> Gauge.builder(
                         "davit.webhook.registered", () -> webhooks.getObject().areAsked() ? 1 : 0)
-                .description("Whether the API server asks the webhooks")
+                .description("Whether the webhooks are registered with the API server")
                 .register(meters);
     }
 
@@ -105,8 +105,8 @@ public final class WebhookAutoConfiguration {
             }
         }
         throw new StartFailure(
-                "Webhooks are written in a way that cannot work:\n\n    " + String.join("\n    ", mistakes),
-                "Correct the methods; each line names the remedy.");
+                "Some webhook classes are invalid:\n\n    " + String.join("\n    ", mistakes),
+                "Correct the methods as described in each line.");
     }
 
     private static <P> Map<P, Object> read(
@@ -126,7 +126,7 @@ public final class WebhookAutoConfiguration {
     private static void add(Conversion bean, Conversions conversions) {
         Class<?>[] versions = Objects.requireNonNull(
                 GenericTypeResolver.resolveTypeArguments(AopUtils.getTargetClass(bean), Conversion.class),
-                () -> bean.getClass().getName() + " does not say between which classes it converts");
+                () -> bean.getClass().getName() + " does not declare the type arguments of Conversion");
         conversions.add(
                 bean,
                 (Class) versions[0].asSubclass(CustomResource.class),

@@ -99,7 +99,7 @@ record WebhookFactory(
     private boolean isNeeded(boolean any) {
         if (any && !operators.clusters().isEmpty()) {
             LOG.warn(
-                    "No API server asks the webhooks: they are for one cluster, and davit.operator.clusters names several");
+                    "Webhooks are not registered: they support only one cluster, but davit.operator.clusters lists several");
             return false;
         }
         return any;

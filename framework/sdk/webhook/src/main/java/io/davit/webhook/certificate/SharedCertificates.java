@@ -66,7 +66,7 @@ public final class SharedCertificates implements Certificates {
     }
 
     private ServerIdentity known() {
-        return Objects.requireNonNull(identity, "refresh() comes first");
+        return Objects.requireNonNull(identity, "refresh() must be called first");
     }
 
     @Override
@@ -101,7 +101,7 @@ public final class SharedCertificates implements Certificates {
             return ServerIdentity.fromPem(texts);
         } catch (PkiException | IllegalArgumentException e) {
             LOG.warn(
-                    "Secret {}/{} has no usable certificate, and gets another one: {}",
+                    "Secret {}/{} has no usable certificate; issuing a new one: {}",
                     namespace,
                     name,
                     e.getMessage());
@@ -126,7 +126,7 @@ public final class SharedCertificates implements Certificates {
             } else {
                 client.resource(wanted).update();
             }
-            LOG.info("Secret {}/{} has the next certificates of the webhooks: {}", namespace, name, next);
+            LOG.info("Updated the webhook certificates in Secret {}/{}: {}", namespace, name, next);
             return true;
         } catch (KubernetesClientException e) {
             if (e.getCode() == CONFLICT) {

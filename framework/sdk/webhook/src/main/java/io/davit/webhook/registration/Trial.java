@@ -18,7 +18,7 @@ record Trial(KubernetesClient client, Configurations configurations, Probe probe
             while (!isAnswered(bundle)) {
                 // The API server has not heard of the webhook yet.
                 if (System.nanoTime() > end) {
-                    throw new TrialFailure("the API server does not ask them");
+                    throw new TrialFailure("the API server did not call the webhooks");
                 }
                 Thread.sleep(PAUSE);
             }
@@ -45,7 +45,7 @@ record Trial(KubernetesClient client, Configurations configurations, Probe probe
         return switch (probe.send(client)) {
             case Probe.Answered _ -> true;
             case Probe.NotAsked _ -> false;
-            case Probe.Unanswered(String why) -> throw new TrialFailure("the trial failed: " + why);
+            case Probe.Unanswered(String why) -> throw new TrialFailure("the connectivity check failed: " + why);
         };
     }
 }

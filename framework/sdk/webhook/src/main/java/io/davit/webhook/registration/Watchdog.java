@@ -49,7 +49,7 @@ public final class Watchdog {
                 unansweredSince = null;
             }
         } catch (KubernetesClientException e) {
-            LOG.warn("Cannot find out whether the webhooks answer: {}", e.getMessage());
+            LOG.warn("Failed to probe the webhooks: {}", e.getMessage());
         }
     }
 
@@ -60,7 +60,7 @@ public final class Watchdog {
             configurations.empty();
             unansweredSince = null;
             LOG.warn(
-                    "Withdrew the webhooks of {}, which have not answered since {}: {}",
+                    "Unregistered the webhooks of {}, which have not responded since {}: {}",
                     configurations.name(),
                     since,
                     why);

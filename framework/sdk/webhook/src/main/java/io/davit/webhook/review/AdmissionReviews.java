@@ -161,7 +161,7 @@ public final class AdmissionReviews {
         ObjectNode request = ReviewText.request(body, VERSION, KIND, mapper);
         if (!request.path("object").isObject()) {
             throw new BadReview(
-                    "the AdmissionReview has no request.object; webhooks are asked about CREATE and UPDATE");
+                    "the AdmissionReview has no request.object; only CREATE and UPDATE are supported");
         }
         return request;
     }

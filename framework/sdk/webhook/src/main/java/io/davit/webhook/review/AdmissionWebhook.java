@@ -70,7 +70,7 @@ public record AdmissionWebhook(
                         name, Kind.of(kind), selector, failurePolicy, new ArrayList<>(), new ArrayList<>()));
         if (webhook.failurePolicy != failurePolicy) {
             throw new IllegalArgumentException(
-                    "two classes have webhooks of the name %s, but not the same failurePolicy; give one another name"
+                    "two classes declare a webhook named %s with different failure policies; rename one"
                             .formatted(name));
         }
         (step.role() == Role.CHECK ? webhook.checks : webhook.defaults).add(new BeanMethod(methods, step));

@@ -99,7 +99,7 @@ public final class Conversions {
             ObjectNode stored = from == null ? object : convert(object, from.toStored());
             return to == null ? stored : convert(stored, to.fromStored());
         }
-        throw new BadReview("nothing converts %s from %s to %s".formatted(kind, present, wanted));
+        throw new BadReview("no Conversion bean converts %s from %s to %s".formatted(kind, present, wanted));
     }
 
     private ObjectNode convert(ObjectNode object, Step step) throws JsonProcessingException {

@@ -28,7 +28,7 @@ final class ReviewText {
         String sent =
                 review.path("apiVersion").asText() + " " + review.path("kind").asText();
         if (!sent.equals(apiVersion + " " + kind)) {
-            throw new BadReview("this is no %s of %s, but '%s'".formatted(kind, apiVersion, sent.strip()));
+            throw new BadReview("expected kind %s in %s, but got '%s'".formatted(kind, apiVersion, sent.strip()));
         }
         if (!(review.get("request") instanceof ObjectNode request)) {
             throw new BadReview("the " + kind + " has no request");
@@ -48,7 +48,7 @@ final class ReviewText {
         try {
             return mapper.writeValueAsBytes(review);
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("a tree can always be written", e);
+            throw new IllegalStateException("cannot serialize the review response", e);
         }
     }
 }

@@ -89,7 +89,7 @@ public final class ReviewServer implements AutoCloseable {
             started.vertx.close();
             Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
             throw new IllegalStateException(
-                    "webhooks cannot listen at %s:%d: %s".formatted(host, port, cause.getMessage()), cause);
+                    "the webhook server cannot listen on %s:%d: %s".formatted(host, port, cause.getMessage()), cause);
         }
         return started;
     }
@@ -100,7 +100,7 @@ public final class ReviewServer implements AutoCloseable {
 
     private void receive(HttpServerRequest request) {
         if (request.method() != HttpMethod.POST) {
-            send(request.response(), Reply.text(NOT_ALLOWED, "webhooks are asked with POST"));
+            send(request.response(), Reply.text(NOT_ALLOWED, "webhooks accept only POST requests"));
             return;
         }
         if (leaving) {
@@ -112,12 +112,12 @@ public final class ReviewServer implements AutoCloseable {
         request.exceptionHandler(gone -> share.close());
         request.handler(part -> {
             if (body.length() + part.length() > limits.bodyBytes()) {
-                refuse(request, share, Reply.text(Reply.TOO_LARGE, "more than %d bytes".formatted(limits.bodyBytes())));
+                refuse(request, share, Reply.text(Reply.TOO_LARGE, "the request body exceeds %d bytes".formatted(limits.bodyBytes())));
             } else if (share.take(part.length())) {
                 body.appendBuffer(part);
             } else {
                 request.response().putHeader("Retry-After", "1");
-                refuse(request, share, Reply.text(Reply.BUSY, "other questions fill the memory; ask again"));
+                refuse(request, share, Reply.text(Reply.BUSY, "in-flight requests exceed the memory limit; retry later"));
             }
         });
         request.endHandler(end -> {
@@ -152,7 +152,7 @@ public final class ReviewServer implements AutoCloseable {
                 if (working != null) {
                     working.interrupt();
                 }
-                send(response, Reply.text(Reply.TIMEOUT, "no answer within " + time.toMillis() + " ms"));
+                send(response, Reply.text(Reply.TIMEOUT, "the webhook did not respond within " + time.toMillis() + " ms"));
             }
         });
         Thread.ofVirtual().name("review").start(() -> {

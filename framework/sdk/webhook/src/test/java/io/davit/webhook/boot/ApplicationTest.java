@@ -152,6 +152,6 @@ class ApplicationTest {
         assertThatThrownBy(() -> run(Logins.class).close())
                 .hasRootCauseInstanceOf(io.davit.operator.runtime.boot.StartFailure.class)
                 .rootCause()
-                .hasMessageContaining("Logins.all: webhooks are not asked about a TokenReview");
+                .hasMessageContaining("Logins.all: webhooks cannot intercept TokenReview");
     }
 }

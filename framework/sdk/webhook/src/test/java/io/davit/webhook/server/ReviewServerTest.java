@@ -71,7 +71,7 @@ class ReviewServerTest {
                 HttpClient client = client()) {
             HttpResponse<String> answer = client.send(post(server, "/", 1001), BodyHandlers.ofString());
             assertThat(answer.statusCode()).isEqualTo(413);
-            assertThat(answer.body()).isEqualTo("more than 1000 bytes\n");
+            assertThat(answer.body()).isEqualTo("the request body exceeds 1000 bytes\n");
             assertThat(client.send(post(server, "/", 1000), BodyHandlers.ofString())
                             .statusCode())
                     .isEqualTo(200);
@@ -127,7 +127,7 @@ class ReviewServerTest {
                 HttpClient client = client()) {
             HttpResponse<String> answer = client.send(post(server, "/?timeout=1s", 0), BodyHandlers.ofString());
             assertThat(answer.statusCode()).isEqualTo(504);
-            assertThat(answer.body()).isEqualTo("no answer within 900 ms\n");
+            assertThat(answer.body()).isEqualTo("the webhook did not respond within 900 ms\n");
             assertThat(end.get()).isEqualTo("interrupted");
         }
     }
@@ -161,7 +161,7 @@ class ReviewServerTest {
                             new ServingKeyManager(() -> identity.serving()),
                             ReviewLimits.USUAL,
                             ReviewServerTest::length))
-                    .hasMessageContaining("webhooks cannot listen at 127.0.0.1:" + server.port());
+                    .hasMessageContaining("the webhook server cannot listen on 127.0.0.1:" + server.port());
         }
     }
 }

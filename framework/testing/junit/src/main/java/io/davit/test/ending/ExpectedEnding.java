@@ -109,7 +109,7 @@ public final class ExpectedEnding {
                 .filter(place -> !Objects.equals(values.get(place), found.get(place)))
                 .forEach(place -> differences.add(place
                         + (item.isSecret()
-                                ? " has another value"
+                                ? " has a different value"
                                 : ": %s instead of %s".formatted(text(found.get(place)), text(values.get(place))))));
         return differences;
     }
@@ -134,7 +134,7 @@ public final class ExpectedEnding {
                     && found.containsKey(place)
                     && found.containsKey(leader)
                     && !found.get(place).equals(found.get(leader))) {
-                partings.add("%s and %s are no longer the same".formatted(leader, place));
+                partings.add("%s and %s are no longer equal".formatted(leader, place));
             }
         }
         return partings;

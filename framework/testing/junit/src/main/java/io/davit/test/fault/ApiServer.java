@@ -40,7 +40,7 @@ public final class ApiServer implements AutoCloseable {
                     administrator.getMasterUrl().toString().replaceFirst("/+$", ""),
                     new KindNames(administrator));
         } catch (GeneralSecurityException | IOException e) {
-            throw new IllegalStateException("no proxy can reach the API server: " + e.getMessage(), e);
+            throw new IllegalStateException("the proxy cannot reach the API server: " + e.getMessage(), e);
         }
     }
 

@@ -84,7 +84,7 @@ class BrokenOperatorsTest {
     @Test
     void findsWhatIsCreatedWithoutALook() {
         assertThat(failureOf(Creating.class))
-                .startsWith("When the operator dies before 'apply status of Order tea', the test ends differently:")
+                .startsWith("When the operator dies before 'apply status of Order tea', the test ends in a different state:")
                 .contains("ConfigMap: 2 instead of 1 (tea-");
     }
 
@@ -114,7 +114,7 @@ class BrokenOperatorsTest {
     @Test
     void findsWhatIsReadFromAStaleCache() {
         assertThat(failureOf(Caching.class))
-                .startsWith("When the watch is late to tell of 'create ConfigMap tea-*', the test ends differently:")
+                .startsWith("When the watch is late to tell of 'create ConfigMap tea-*', the test ends in a different state:")
                 .contains("ConfigMap: 2 instead of 1 (tea-");
     }
 
@@ -216,7 +216,7 @@ class BrokenOperatorsTest {
 
         assertThat(messages).doesNotContainKey(Status.FAILED);
         assertThat(messages.get(Status.ABORTED))
-                .containsOnlyOnce("is repeated in a new process, since this one has served earlier runs");
+                .containsOnlyOnce("will be repeated in a new process, because this one was reused from earlier runs");
     }
 
     @OperatorTest(RemembersItems.class)
@@ -233,7 +233,7 @@ class BrokenOperatorsTest {
     void findsWhatARestartBetweenTwoChangesForgets() {
         assertThat(failureOf(Changing.class))
                 .startsWith(
-                        "When the operator is down during the 2nd 'apply Order tea' of the test, the test ends differently:")
+                        "When the operator is down during the 2nd 'apply Order tea' of the test, the test ends in a different state:")
                 .contains("'ordered' instead of 'changed'");
     }
 
@@ -295,7 +295,7 @@ class BrokenOperatorsTest {
     @Test
     void findsRightsThatOnlyTheCleanUpNeeds() {
         assertThat(failureOf(CleaningUp.class))
-                .startsWith("the operators lack rights:\n  ReleasesWithoutRight.cleanup (")
+                .startsWith("the operators lack permissions:\n  ReleasesWithoutRight.cleanup (")
                 .contains("may not get secrets");
     }
 }

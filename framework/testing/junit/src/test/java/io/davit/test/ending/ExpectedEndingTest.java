@@ -73,7 +73,7 @@ class ExpectedEndingTest {
     void keepsSecrets() {
         ExpectedEnding expected = new ExpectedEnding(end("run-1", login("hush")), end("run-2", login("hush")));
         assertThat(expected.differences(end("run-3", login("quiet"))))
-                .containsExactly("Secret login .data.password has another value");
+                .containsExactly("Secret login .data.password has a different value");
     }
 
     @Test
@@ -83,7 +83,7 @@ class ExpectedEndingTest {
         assertThat(expected.differences(end("run-3", login("c"), user("c")))).isEmpty();
         assertThat(expected.differences(end("run-3", login("c"), user("d"))))
                 .containsExactly(
-                        "Secret login .data.password and entry of Database.users login are no longer the same");
+                        "Secret login .data.password and entry of Database.users login are no longer equal");
     }
 
     @Test

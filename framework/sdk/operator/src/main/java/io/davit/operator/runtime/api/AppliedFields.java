@@ -114,7 +114,7 @@ final class AppliedFields {
         try {
             return json.readTree(text);
         } catch (JsonProcessingException e) {
-            throw new IllegalArgumentException("no key or value of a list: " + text, e);
+            throw new IllegalArgumentException("invalid list key or value in managedFields: " + text, e);
         }
     }
 }

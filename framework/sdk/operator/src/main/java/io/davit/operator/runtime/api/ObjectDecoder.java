@@ -122,7 +122,7 @@ final class ObjectDecoder<T extends HasMetadata> {
             object.setMetadata(json.treeToValue(tree.required("metadata"), ObjectMeta.class));
             return object;
         } catch (ReflectiveOperationException e) {
-            throw new IOException(type.getName() + " needs a constructor without parameters", e);
+            throw new IOException(type.getName() + " needs a no-argument constructor", e);
         }
     }
 

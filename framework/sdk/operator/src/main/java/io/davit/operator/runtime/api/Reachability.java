@@ -52,7 +52,7 @@ final class Reachability {
             if (Thread.interrupted()) {
                 throw new InterruptedException();
             }
-            LOG.warn("The API server does not answer, and is asked again until it does: {}", e.getMessage());
+            LOG.warn("The API server is unreachable, retrying: {}", e.getMessage());
             return false;
         }
     }

@@ -110,7 +110,7 @@ record Requests(KubernetesClient client, HttpClient retriesOnce, ObjectMapper js
             return reading.read(body);
         } catch (IOException e) {
             throw new KubernetesClientException(
-                    method + " " + path + ": no answer that can be read: " + e.getMessage(), e);
+                    method + " " + path + ": cannot read the response: " + e.getMessage(), e);
         }
     }
 
@@ -139,7 +139,7 @@ record Requests(KubernetesClient client, HttpClient retriesOnce, ObjectMapper js
             Causes.outOfMemory(cause).ifPresent(Causes::report);
             throw new KubernetesClientException(method + " " + path + " failed: " + Causes.describe(cause), cause);
         } catch (TimeoutException e) {
-            throw new KubernetesClientException(method + " " + path + " had no answer in " + timeout, e);
+            throw new KubernetesClientException(method + " " + path + " timed out after " + timeout, e);
         } finally {
             // Without effect on an answer that is there.
             answer.cancel(true);

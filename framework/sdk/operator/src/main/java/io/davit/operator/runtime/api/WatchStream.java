@@ -91,7 +91,7 @@ public final class WatchStream<T extends HasMetadata> implements Closeable {
             return lines.next();
         } catch (IOException e) {
             cut = true;
-            throw new IOException("the connection ended", e);
+            throw new IOException("the connection was closed", e);
         }
     }
 
@@ -133,7 +133,7 @@ public final class WatchStream<T extends HasMetadata> implements Closeable {
             }
         }
         if (event == null) {
-            throw new IOException("an event without an object");
+            throw new IOException("the watch event has no object");
         }
         return event;
     }

@@ -190,7 +190,7 @@ public final class Applier {
         try {
             return create(kind, replacement, resource, part, watched);
         } catch (Waiting terminating) {
-            throw new Waiting("Recreating", Kind.describe(present) + " is deleted to be created with a changed field");
+            throw new Waiting("Recreating", Kind.describe(present) + " is being recreated because an immutable field changed");
         }
     }
 
@@ -203,7 +203,7 @@ public final class Applier {
                     .orElse("delete it or choose another name");
             throw new Waiting(
                     "Exists",
-                    "%s isn't %s %s's; %s"
+                    "%s already exists and does not belong to %s %s; %s"
                             .formatted(
                                     Kind.describe(present),
                                     resource.getKind(),
@@ -240,13 +240,13 @@ public final class Applier {
         String object = kind.describe(key.namespace(), key.name());
         String field = fields.isEmpty() ? "a field" : fields.getFirst();
         if (before.desired() != manifest.digest()) {
-            return "%s returns another %s for %s each time; let it depend on nothing but its parameters"
+            return "%s returns a different %s for %s on every call; it must depend only on its parameters"
                     .formatted(method, field, object);
         }
         String other = api.get(kind, key.namespace(), key.name())
                 .flatMap(found -> Managers.lastExcept(found, marks.operator()))
                 .orElse("another client");
-        return "%s and %s both set %s of %s; leave the field out of %s, or stop the other one"
+        return "%s and %s both set %s of %s; omit the field from %s, or stop the other writer"
                 .formatted(marks.operator(), other, field, object, method);
     }
 

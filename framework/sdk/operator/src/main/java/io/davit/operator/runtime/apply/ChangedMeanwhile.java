@@ -6,6 +6,6 @@ public final class ChangedMeanwhile extends RuntimeException {
     private static final long serialVersionUID = 1;
 
     public ChangedMeanwhile(String object) {
-        super(object + " was changed meanwhile");
+        super(object + " was modified concurrently");
     }
 }

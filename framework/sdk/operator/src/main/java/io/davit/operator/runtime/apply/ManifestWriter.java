@@ -79,11 +79,11 @@ final class ManifestWriter {
                 metadata.hasNonNull("namespace") ? metadata.get("namespace").asText() : home;
         if (namespace == null) {
             throw new UnusableResult(
-                    "%s: %s has no namespace; the resource has none either, so set it".formatted(method, kind.name()));
+                    "%s: %s has no namespace; set one, because the resource is cluster-scoped".formatted(method, kind.name()));
         }
         if (home != null && !namespace.equals(home) && !part.anyNamespace()) {
             String name = metadata.get("name").asText();
-            throw new UnusableResult("%s: %s is in another namespace; if meant, anyNamespace = true"
+            throw new UnusableResult("%s: %s is in another namespace; set anyNamespace = true if that is intended"
                     .formatted(method, kind.describe(namespace, name)));
         }
         return namespace;

@@ -23,7 +23,7 @@ final class ClusterConfigs {
         boolean inPod = environment.containsKey("KUBERNETES_SERVICE_HOST");
         if (!named && !inPod && !Files.exists(home.resolve(".kube/config"))) {
             throw new StartFailure(
-                    "There is no cluster for the application's operators: no kubeconfig was found, and this is no pod.",
+                    "No cluster is configured for the application's operators: no kubeconfig was found, and the application is not running in a pod.",
                     "Set KUBECONFIG or davit.operator.kubeconfig, or add the dependency io.davit:davit-development, which runs an API server inside the application.");
         }
         return inContext(Config.autoConfigure(context), context, "The kubeconfig");
@@ -47,7 +47,7 @@ final class ClusterConfigs {
             throw new StartFailure(
                     "%s has no context '%s'.".formatted(source, context),
                     known.isEmpty()
-                            ? "Name a kubeconfig that has this context, or remove the context property."
+                            ? "Use a kubeconfig that has this context, or remove the context property."
                             : "Choose one of: " + String.join(", ", known));
         }
         return config;

@@ -55,7 +55,7 @@ record ClusterFactory(
         try {
             List<String> missing = MissingKinds.of(beans.operators().keySet(), client);
             if (!missing.isEmpty()) {
-                throw new IllegalStateException("%s does not serve %s; install their definitions"
+                throw new IllegalStateException("%s does not serve %s; install the CRDs"
                         .formatted(config.getMasterUrl(), String.join(", ", missing)));
             }
             return new OperatorCluster(name, client, json, settings(client), clock, reports, beans);

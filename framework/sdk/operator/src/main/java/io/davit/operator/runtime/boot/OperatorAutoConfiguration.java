@@ -150,8 +150,8 @@ public final class OperatorAutoConfiguration {
         });
         if (!mistakes.isEmpty()) {
             throw new StartFailure(
-                    "Operators are written in a way that cannot work:\n\n    " + String.join("\n    ", mistakes),
-                    "Correct the methods; each line names the remedy.");
+                    "Some operator classes are invalid:\n\n    " + String.join("\n    ", mistakes),
+                    "Correct the methods as described in each line.");
         }
         return operators;
     }

@@ -88,7 +88,7 @@ final class ControllerLoop implements AutoCloseable {
             meters.retried();
             Duration pause = backoff.next(key);
             LOG.warn(
-                    "{}: {} is tried again in {} ms: {}",
+                    "{}: failed to reconcile {}, retrying in {} ms: {}",
                     name,
                     key,
                     pause.toMillis(),

@@ -174,7 +174,7 @@ public final class RunningController implements Cluster, AutoCloseable {
             try {
                 resource.close();
             } catch (Exception e) {
-                LOG.warn("{}: {} was not closed: {}", name, resource, e.getMessage());
+                LOG.warn("{}: failed to close {}: {}", name, resource, e.getMessage());
             }
         }
     }

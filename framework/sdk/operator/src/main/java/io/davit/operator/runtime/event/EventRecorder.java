@@ -72,7 +72,7 @@ public final class EventRecorder {
         said.next(subject, type + " " + reason + " " + text)
                 .map(counted -> event(about, operator, type, reason, text, counted))
                 .filter(event -> !queue.add(() -> send(event)))
-                .ifPresent(dropped -> LOG.debug("An Event was dropped: {}", dropped.getMessage()));
+                .ifPresent(dropped -> LOG.debug("Dropped an Event: {}", dropped.getMessage()));
     }
 
     private Event event(
@@ -125,7 +125,7 @@ public final class EventRecorder {
                 api.tell("POST", path, "application/json", event);
             }
         } catch (RuntimeException e) {
-            LOG.debug("An Event was not recorded: {}", e.getMessage());
+            LOG.debug("Failed to record an Event: {}", e.getMessage());
             if (e instanceof KubernetesClientException refusal && isTerminating(refusal.getStatus())) {
                 said.close(namespace);
             }

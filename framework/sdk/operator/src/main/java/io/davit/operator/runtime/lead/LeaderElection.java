@@ -143,7 +143,7 @@ public final class LeaderElection implements Leadership {
         renewedAt = at;
         if (!leading) {
             leading = true;
-            LOG.info("{} leads now: it holds the Lease {}/{}", identity, namespace, name);
+            LOG.info("{} became the leader: acquired Lease {}/{}", identity, namespace, name);
             onStart.run();
         }
     }
@@ -217,7 +217,7 @@ public final class LeaderElection implements Leadership {
     }
 
     private void release() {
-        lost("the application stops");
+        lost("the application is shutting down");
         try {
             Lease lease = client.leases().inNamespace(namespace).withName(name).get();
             if (lease != null && identity.equals(lease.getSpec().getHolderIdentity())) {
@@ -225,14 +225,14 @@ public final class LeaderElection implements Leadership {
                 client.resource(lease).update();
             }
         } catch (KubernetesClientException e) {
-            LOG.info("The Lease {}/{} was not released and expires by itself: {}", namespace, name, e.getMessage());
+            LOG.info("Failed to release Lease {}/{}, which will expire: {}", namespace, name, e.getMessage());
         }
     }
 
     private synchronized void lost(String why) {
         if (leading) {
             leading = false;
-            LOG.info("{} no longer leads: {}", identity, why);
+            LOG.info("{} is no longer the leader: {}", identity, why);
             onStop.run();
         }
     }
@@ -245,7 +245,7 @@ public final class LeaderElection implements Leadership {
         String message = root.getMessage() == null ? root.getClass().getSimpleName() : root.getMessage();
         if (problem.getCode() != 409 && !message.equals(lastProblem)) {
             lastProblem = message;
-            LOG.warn("The Lease {}/{} cannot be had or renewed: {}", namespace, name, message);
+            LOG.warn("Failed to acquire or renew Lease {}/{}: {}", namespace, name, message);
         }
     }
 

@@ -41,15 +41,15 @@ public final class QueueMeters implements AutoCloseable {
         Tags tags = telemetry.tags().and("name", name);
         this.name = name;
         this.adds = Counter.builder("workqueue.adds")
-                .description("Resources that came to the queue")
+                .description("Total number of adds handled by the work queue")
                 .tags(tags)
                 .register(registry);
         this.retries = Counter.builder("workqueue.retries")
-                .description("Reconciles that failed and are tried again")
+                .description("Total number of retries handled by the work queue")
                 .tags(tags)
                 .register(registry);
-        this.waits = timer("workqueue.queue.duration", "Time that resources wait in the queue", tags, registry);
-        this.work = timer("workqueue.work.duration", "Time that reconciles take", tags, registry);
+        this.waits = timer("workqueue.queue.duration", "How long an item waits in the work queue before it is processed", tags, registry);
+        this.work = timer("workqueue.work.duration", "How long it takes to process an item from the work queue", tags, registry);
         this.gauges = new Gauges(telemetry);
     }
 
@@ -62,17 +62,17 @@ public final class QueueMeters implements AutoCloseable {
     }
 
     public void show(Queue queue) {
-        gauges.add("workqueue.depth", "Resources that wait in the queue", "name", name, queue, Queue::waiting);
+        gauges.add("workqueue.depth", "Current depth of the work queue", "name", name, queue, Queue::waiting);
         gauges.add(
                 "workqueue.unfinished.work.seconds",
-                "Time that the present reconciles have taken so far, together",
+                "Total elapsed time of the reconciliations in progress",
                 "name",
                 name,
                 queue,
                 each -> times(each).sum() / SECOND);
         gauges.add(
                 "workqueue.longest.running.processor.seconds",
-                "Time that the longest of the present reconciles has taken so far",
+                "Elapsed time of the longest reconciliation in progress",
                 "name",
                 name,
                 queue,

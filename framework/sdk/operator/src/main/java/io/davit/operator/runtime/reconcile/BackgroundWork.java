@@ -184,7 +184,7 @@ final class BackgroundWork {
                 works.remove(id, this);
             }
             if (!awaited) {
-                news.accept(id.resource(), id.method() + " has ended");
+                news.accept(id.resource(), id.method() + " finished");
             }
         }
 
@@ -200,7 +200,7 @@ final class BackgroundWork {
             told = System.nanoTime();
             untold.set(false);
             if (!ended) {
-                news.accept(id.resource(), id.method() + " has come further");
+                news.accept(id.resource(), id.method() + " reported progress");
             }
         }
 

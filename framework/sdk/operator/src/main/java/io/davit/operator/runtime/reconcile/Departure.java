@@ -44,7 +44,7 @@ final class Departure<P extends HasMetadata> {
         if (!operator.background().end(key)) {
             problems.thrown(
                     "deletion",
-                    new Waiting("Stopping", "what it does in the background has not ended").retryAfter(SOON));
+                    new Waiting("Stopping", "its background task has not stopped yet").retryAfter(SOON));
         } else if (stays || finalizer.isOn(resource)) {
             // Without the finalizer nothing was done that needs a cleanup.
             operator.plan()

@@ -143,7 +143,7 @@ final class DesiredObjects<P extends HasMetadata> {
                 throw returnedNull(method);
             }
             if (!shared.containsKey(object) && object.getMetadata() instanceof ObservedMeta) {
-                throw new UnusableResult("%s returned %s, which others made; return a new object"
+                throw new UnusableResult("%s returned %s, which the operator does not manage; return a new object"
                         .formatted(method, Kind.describe(object)));
             }
             Key key = part.keyOf(
@@ -264,7 +264,7 @@ final class DesiredObjects<P extends HasMetadata> {
     /** A previous result that is returned as it was given is not applied, so a change of it would be lost. */
     private static void rejectChanged(HasMetadata object, int hash, String method) {
         if (object.hashCode() != hash) {
-            throw new UnusableResult("%s changed %s, which is shared; change a copy: %s.edit()"
+            throw new UnusableResult("%s changed %s, which is a shared cached object; modify a copy: %s.edit()"
                     .formatted(method, Kind.describe(object), object.getKind().toLowerCase(Locale.ROOT)));
         }
     }

@@ -136,7 +136,7 @@ final class Pass<P extends HasMetadata> {
                 report(returned(step, arguments));
                 yield new Result.Value(null);
             }
-            case DEFAULTS, CHECK, CLEANUP -> throw new IllegalStateException(step + " runs on its own");
+            case DEFAULTS, CHECK, CLEANUP -> throw new IllegalStateException(step + " is invoked separately");
         };
     }
 

@@ -75,7 +75,7 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
         this.departure = new Departure<>(operator, finalizer);
         this.meters = new QueueMeters(operator.plan().name(), shared.telemetry());
         this.loop = new KeyLoop<>(operator.plan().name(), shared.turns(), meters, this::reconcile);
-        this.alarms = new Alarms<>(operator.clock(), key -> wake(key, "its time has come"));
+        this.alarms = new Alarms<>(operator.clock(), key -> wake(key, "a scheduled requeue was due"));
         new Triggers<>(operator, this::wake);
         operator.background().onNews(this::wake);
     }
@@ -100,7 +100,7 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
     /** Begins with the resources that are there, once all watches have started. */
     public void start() {
         LOG.info(
-                "{} looks after {}",
+                "{} is watching {}",
                 operator.plan().name(),
                 operator.resources().scope());
         started = true;
@@ -281,7 +281,7 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
                 operator.status().write(resource, null, List.of(), List.of(problem), now);
             });
         } catch (RuntimeException e) {
-            LOG.debug("{}: the failure is not in its status: {}", name, e.getMessage());
+            LOG.debug("{}: could not record the failure in the status: {}", name, e.getMessage());
         }
     }
 

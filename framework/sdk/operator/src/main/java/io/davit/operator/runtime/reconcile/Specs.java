@@ -44,7 +44,7 @@ public final class Specs {
             copy.setStatus(from.getStatus());
             return (P) copy;
         } catch (ReflectiveOperationException e) {
-            throw new UnusableResult("%s needs a constructor without parameters"
+            throw new UnusableResult("%s needs a no-argument constructor"
                     .formatted(resource.getClass().getSimpleName()));
         }
     }

@@ -104,7 +104,7 @@ public final class Readiness {
     private static @Nullable String deployment(Deployment deployment) {
         DeploymentStatus status = deployment.getStatus();
         if (status == null || isStale(deployment, status.getObservedGeneration())) {
-            return "its controller has not seen it yet";
+            return "its controller has not observed the latest generation";
         }
         int wanted = or(deployment.getSpec().getReplicas(), 1);
         int updated = or(status.getUpdatedReplicas(), 0);
@@ -113,7 +113,7 @@ public final class Readiness {
             return "%d of %d replicas are updated".formatted(updated, wanted);
         }
         if (or(status.getReplicas(), 0) > updated) {
-            return "%d old replicas still run".formatted(or(status.getReplicas(), 0) - updated);
+            return "%d old replicas are still running".formatted(or(status.getReplicas(), 0) - updated);
         }
         return available < wanted ? "%d of %d replicas are available".formatted(available, wanted) : null;
     }
@@ -121,7 +121,7 @@ public final class Readiness {
     private static @Nullable String statefulSet(StatefulSet set) {
         StatefulSetStatus status = set.getStatus();
         if (status == null || isStale(set, status.getObservedGeneration())) {
-            return "its controller has not seen it yet";
+            return "its controller has not observed the latest generation";
         }
         int wanted = or(set.getSpec().getReplicas(), 1);
         int ready = or(status.getReadyReplicas(), 0);
@@ -140,7 +140,7 @@ public final class Readiness {
     private static @Nullable String daemonSet(DaemonSet set) {
         DaemonSetStatus status = set.getStatus();
         if (status == null || isStale(set, status.getObservedGeneration())) {
-            return "its controller has not seen it yet";
+            return "its controller has not observed the latest generation";
         }
         int wanted = or(status.getDesiredNumberScheduled(), 0);
         int available = or(status.getNumberAvailable(), 0);
@@ -152,7 +152,7 @@ public final class Readiness {
     private static @Nullable String replicaSet(ReplicaSet set) {
         ReplicaSetStatus status = set.getStatus();
         if (status == null || isStale(set, status.getObservedGeneration())) {
-            return "its controller has not seen it yet";
+            return "its controller has not observed the latest generation";
         }
         int wanted = or(set.getSpec().getReplicas(), 1);
         int available = or(status.getAvailableReplicas(), 0);
@@ -206,7 +206,7 @@ public final class Readiness {
         Optional<JsonNode> ready = conditions(status, Conditions.READY).findFirst();
         if (isOutdated(object, status)
                 || ready.filter(it -> isOutdated(object, it)).isPresent()) {
-            return "its operator has not seen it yet";
+            return "its operator has not observed the latest generation";
         }
         return ready.filter(it -> !it.path("status").asText().equalsIgnoreCase("True"))
                 .or(() -> condition(status, Conditions.STALLED, "True"))

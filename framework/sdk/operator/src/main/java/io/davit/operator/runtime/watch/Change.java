@@ -16,7 +16,7 @@ public record Change<T extends HasMetadata>(
     public T object() {
         T present = after != null ? after : before;
         if (present == null) {
-            throw new IllegalStateException("a change is of an object");
+            throw new IllegalStateException("a change must have an old or a new object");
         }
         return present;
     }

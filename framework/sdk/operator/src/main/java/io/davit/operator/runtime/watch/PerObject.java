@@ -21,7 +21,7 @@ public final class PerObject {
         try {
             return function.apply(object);
         } catch (RuntimeException e) {
-            LOG.error("The keys of {} cannot be computed", describe(object), e);
+            LOG.error("Failed to compute the keys of {}", describe(object), e);
             return List.of();
         }
     }
@@ -31,7 +31,7 @@ public final class PerObject {
             try {
                 listener.accept(change);
             } catch (RuntimeException e) {
-                LOG.error("A change of {} was not handled", describe(change.object()), e);
+                LOG.error("Failed to handle a change to {}", describe(change.object()), e);
             }
         }
     }

@@ -57,7 +57,7 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
     private final CompletableFuture<Void> started = new CompletableFuture<>();
     private @Nullable Thread thread;
     private volatile String revision = "";
-    private volatile @Nullable String problem = "no objects yet";
+    private volatile @Nullable String problem = "the cache has not synced yet";
     private volatile boolean closed;
 
     /** How many attempts in a row have failed. */
@@ -202,7 +202,7 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
         failures++;
         // A single failure is nothing to report: connections end.
         if (!closed && (failures == 2 || (failures > 2 && !reason.equals(problem)))) {
-            LOG.warn("{} cannot be watched, which is tried again until it works: {}", path, reason);
+            LOG.warn("Failed to watch {}, retrying: {}", path, reason);
         }
     }
 
@@ -290,7 +290,7 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
         try {
             listener.accept(change);
         } catch (RuntimeException e) {
-            LOG.error("{}: a change was not dealt with", path, e);
+            LOG.error("{}: failed to handle a watch event", path, e);
         }
     }
 }
