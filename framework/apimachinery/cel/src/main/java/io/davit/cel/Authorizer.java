@@ -3,19 +3,20 @@ package io.davit.cel;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers what expressions ask of {@code authorizer}: whether a user may do something. Called while an expression is evaluated.
+ * Backs the {@code authorizer} variable by checking whether a user may perform an action. Called during evaluation.
  *
- * @see <a href="https://kubernetes.io/docs/reference/using-api/cel/#kubernetes-authorizer-library">Kubernetes authorizer library</a>
+ * @see <a href="https://kubernetes.io/docs/reference/using-api/cel/#kubernetes-authorizer-library">Kubernetes
+ *     authorizer library</a>
  */
 public interface Authorizer {
 
-    /** What is asked for. */
+    /** The attributes of an authorization check. */
     sealed interface Attributes {}
 
-    /** A path that is no resource. */
+    /** A non-resource path. */
     record Path(String path, String verb) implements Attributes {}
 
-    /** A resource; what is not asked about is empty. */
+    /** A resource. Unspecified attributes are empty. */
     record Resource(
             String group,
             String resource,
@@ -53,15 +54,15 @@ public interface Authorizer {
     }
 
     /**
-     * The answer.
+     * An authorization decision.
      *
-     * @param error why it could not be told for sure; null when it could
+     * @param error the error that made the decision uncertain, or null
      */
     record Decision(
             boolean allowed, String reason, @Nullable String error) {}
 
     Decision authorize(Attributes attributes);
 
-    /** The same for a service account instead of the user. */
+    /** Returns an authorizer for a service account instead of the user. */
     Authorizer forServiceAccount(String namespace, String name);
 }

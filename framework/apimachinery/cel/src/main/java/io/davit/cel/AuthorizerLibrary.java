@@ -10,9 +10,10 @@ import io.davit.model.name.Names;
 import java.util.List;
 
 /**
- * Questions about rights.
+ * The CEL functions for authorization checks.
  *
- * @see <a href="https://kubernetes.io/docs/reference/using-api/cel/#kubernetes-authorizer-library">Kubernetes authorizer library</a>
+ * @see <a href="https://kubernetes.io/docs/reference/using-api/cel/#kubernetes-authorizer-library">Kubernetes
+ *     authorizer library</a>
  */
 public final class AuthorizerLibrary {
 
@@ -43,7 +44,7 @@ public final class AuthorizerLibrary {
         }
     }
 
-    /** The attributes asked for so far, still without a verb. */
+    /** A check under construction, which has no verb yet. */
     private record Resource(Authorizer authorizer, Authorizer.Resource attributes) implements Opaque {
         @Override
         public String typeName() {

@@ -1,7 +1,7 @@
 package io.davit.cel;
 
 /**
- * What evaluations may still cost: each alone, and all that share this budget together. Not for several threads at once.
+ * The runtime cost budget: a limit per evaluation, and a total for all evaluations that share it. Not thread-safe.
  *
  * @see <a href="https://kubernetes.io/docs/reference/using-api/cel/#runtime-cost-budget">Runtime cost budget</a>
  */
@@ -19,7 +19,7 @@ public final class Budget {
         this.perCall = perCall;
     }
 
-    /** All rules of one object, or all expressions of one policy. */
+    /** Returns the budget for all rules of one object, or all expressions of one policy. */
     public static Budget perObject() {
         return new Budget(PER_OBJECT, PER_CALL);
     }
@@ -28,17 +28,17 @@ public final class Budget {
         return new Budget(MATCH_CONDITIONS, PER_CALL);
     }
 
-    /** So much altogether, and as much as usual for each. */
+    /** Returns a budget with the given total and the default limit per evaluation. */
     public static Budget of(long total) {
         return new Budget(total, PER_CALL);
     }
 
-    /** What is left; negative once more was spent than there was. */
+    /** Returns the remaining budget, which is negative if it was exceeded. */
     public long remaining() {
         return remaining;
     }
 
-    /** Whether nothing is left, so nothing more should be evaluated. */
+    /** Returns whether the budget is used up. */
     public boolean exhausted() {
         return remaining <= 0;
     }
@@ -47,7 +47,7 @@ public final class Budget {
         return perCall;
     }
 
-    /** Takes what an evaluation cost, or anything else that is to be paid for. False when there was less than that. */
+    /** Deducts a cost, and returns false if it exceeds the remaining budget. */
     public boolean spend(long cost) {
         remaining -= cost;
         return remaining >= 0;

@@ -1,24 +1,24 @@
 package io.davit.cel;
 
-/** What became of an expression. */
+/** The result of compiling an expression. */
 public sealed interface Compilation {
 
     /**
-     * It can be evaluated.
+     * The expression compiled.
      *
-     * @param result the type that it gives
+     * @param result its result type
      */
     record Compiled(Program program, Type result, CostEstimate estimate) implements Compilation {}
 
     /**
-     * It is not well-formed, its types do not fit, or a constant in it can never work.
+     * The expression has a syntax error, a type error or an invalid constant.
      *
-     * @param stage what was being done
-     * @param faults in cel-go's words, with the lines and marks
+     * @param stage the stage that failed
+     * @param faults the errors in cel-go's format, with source snippets
      */
     record Rejected(Stage stage, String faults) implements Compilation {
 
-        /** As Kubernetes tells it: {@code compilation failed: …}. */
+        /** Returns the message in Kubernetes' format: {@code compilation failed: …}. */
         public String message() {
             return switch (stage) {
                 case CHECK -> "compilation failed: " + faults;
@@ -28,9 +28,9 @@ public sealed interface Compilation {
     }
 
     /**
-     * It is well-formed, but gives none of the types that are allowed.
+     * The expression is valid but has none of the allowed result types.
      *
-     * @param found as messages name it
+     * @param found the display name of its type
      */
     record Mistyped(String found) implements Compilation {}
 

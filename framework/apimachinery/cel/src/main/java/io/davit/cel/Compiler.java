@@ -11,19 +11,19 @@ import io.davit.cel.value.Patches;
 import java.util.List;
 
 /**
- * Compiles expressions. It holds nothing: what expressions share is made once, when the first one needs it, and what is compiled is the
- * caller's to keep.
+ * Compiles CEL expressions. It is stateless: shared environments are created lazily, and callers cache the compiled
+ * programs.
  */
 public final class Compiler {
 
     private Compiler() {}
 
-    /** Compiles an expression that may give a value of any type. */
+    /** Compiles an expression with any result type. */
     public static Compilation compile(String expression, Declarations declarations) {
         return compile(expression, declarations, List.of());
     }
 
-    /** Compiles an expression that must give a value of one of these types, or of any when there are none. */
+    /** Compiles an expression whose result must have one of the given types, or any type if none are given. */
     public static Compilation compile(String expression, Declarations declarations, List<Type> results) {
         return switch (checked(expression, declarations)) {
             case Checked.Faulty(String message) -> new Compilation.Rejected(Compilation.Stage.CHECK, message);
@@ -31,7 +31,9 @@ public final class Compiler {
         };
     }
 
-    /** Only finds out what type an expression gives: neither planned nor estimated, it costs less than to compile it. */
+    /**
+     * Only type-checks an expression, which is cheaper than compiling because it skips planning and cost estimation.
+     */
     public static Inference infer(String expression, Declarations declarations) {
         return switch (checked(expression, declarations)) {
             case Checked.Faulty(String message) -> new Inference.Faulty(message);

@@ -1,4 +1,4 @@
 package io.davit.cel;
 
-/** What one evaluation may cost, at least and at most; {@link Long#MAX_VALUE} stands for anything beyond. */
+/** The minimum and maximum estimated cost of one evaluation. {@link Long#MAX_VALUE} means unbounded. */
 public record CostEstimate(long min, long max) {}

@@ -4,7 +4,7 @@ import io.davit.cel.library.LibrarySet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** What an expression may name: variables with their types, and the functions of its environment. Immutable. */
+/** An immutable CEL environment: the typed variables and the functions that an expression may use. */
 public final class Declarations {
 
     private final Map<String, Type> variables;
@@ -19,7 +19,7 @@ public final class Declarations {
         this.binds = binds;
     }
 
-    /** No variables yet, and what every expression of Kubernetes may call: rules of schemas, policies and match conditions alike. */
+    /** Returns the base environment for validation rules, policies and match conditions, without variables. */
     public static Declarations none() {
         return new Declarations(Map.of(), Base.LIBRARY, false, false);
     }
@@ -29,19 +29,19 @@ public final class Declarations {
         return new Declarations(Map.of(), Mutation.LIBRARY, true, false);
     }
 
-    /** These and one more variable, whose name may have dots. */
+    /** Returns a copy with another variable, whose name may contain dots. */
     public Declarations with(String name, Type type) {
         Map<String, Type> more = new LinkedHashMap<>(variables);
         more.put(name, type);
         return new Declarations(more, library, mutation, binds);
     }
 
-    /** The same for mutations: with what makes patches. */
+    /** Returns a copy with the types and functions for mutations. */
     public Declarations forMutation() {
         return new Declarations(variables, Mutation.LIBRARY, true, binds);
     }
 
-    /** The same with {@code cel.bind}, which only expressions about devices have. */
+    /** Returns a copy with {@code cel.bind}, which only device selectors have. */
     public Declarations withBind() {
         return new Declarations(variables, library, mutation, true);
     }
@@ -62,7 +62,7 @@ public final class Declarations {
         return binds;
     }
 
-    /** What every expression may call; made when the first needs it. */
+    /** The lazily created base environment. */
     private static final class Base {
         private static final LibrarySet LIBRARY = LibrarySet.base().and(AuthorizerLibrary.functions());
     }

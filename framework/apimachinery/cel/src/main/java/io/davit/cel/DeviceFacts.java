@@ -11,13 +11,14 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a driver tells of a device, as the expressions of DeviceClasses and ResourceClaims read it.
+ * The attributes and capacity of a device, as seen by the CEL selectors of DeviceClasses and ResourceClaims.
  *
- * @param driver also the domain of names that have none
- * @param shared whether several claims may have it at once
- * @param attributes booleans, longs, strings and {@link Version}s by their names
- * @param capacity quantities as texts, by their names
- * @see <a href="https://kubernetes.io/docs/concepts/scheduling-eviction/dynamic-resource-allocation/">Dynamic resource allocation</a>
+ * @param driver the driver name, which is also the default domain of unqualified names
+ * @param shared whether the device allows multiple allocations
+ * @param attributes booleans, longs, strings and {@link Version}s by name
+ * @param capacity quantity strings by name
+ * @see <a href="https://kubernetes.io/docs/concepts/scheduling-eviction/dynamic-resource-allocation/">Dynamic resource
+ *     allocation</a>
  */
 public record DeviceFacts(String driver, boolean shared, Map<String, ?> attributes, Map<String, String> capacity) {
 
@@ -29,7 +30,7 @@ public record DeviceFacts(String driver, boolean shared, Map<String, ?> attribut
     private static final Type NAME = Type.string(32);
     private static final Type ATTRIBUTE = Type.any(64);
 
-    /** What expressions about devices may name. */
+    /** The environment of device selectors. */
     public static final Declarations DECLARATIONS = Declarations.none()
             .withBind()
             .with(
@@ -46,7 +47,7 @@ public record DeviceFacts(String driver, boolean shared, Map<String, ?> attribut
                                     "capacity",
                                     byDomainAndName(Type.QUANTITY))));
 
-    /** What they may give: true or false, or an attribute of which that is not known before. */
+    /** The allowed result types: a boolean, or an attribute whose type is known only at run time. */
     public static final List<Type> RESULTS = List.of(Type.BOOL, ATTRIBUTE);
 
     /** A semantic version. */
@@ -111,7 +112,10 @@ public record DeviceFacts(String driver, boolean shared, Map<String, ?> attribut
         }
     }
 
-    /** A domain that a device has nothing of is empty, not missing: expressions meet the devices of all drivers. */
+    /**
+     * An unknown domain is empty rather than missing, because selectors are evaluated against the devices of all
+     * drivers.
+     */
     private static final class Domains extends MapValue {
 
         private static final PlainMap NOTHING = new PlainMap();
@@ -143,7 +147,7 @@ public record DeviceFacts(String driver, boolean shared, Map<String, ?> attribut
         }
     }
 
-    /** Values that only a function makes from a text. */
+    /** Values that a library function parses from a string. */
     private enum Made {
         QUANTITY("quantity"),
         VERSION("semver");

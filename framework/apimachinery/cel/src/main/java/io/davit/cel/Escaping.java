@@ -4,13 +4,16 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Names of fields as CEL can write them: {@code a-b} is {@code a__dash__b}, {@code namespace} is {@code __namespace__}.
+ * Escapes field names as CEL identifiers: {@code a-b} becomes {@code a__dash__b}, and {@code namespace} becomes {@code
+ * __namespace__}.
  *
- * @see <a href="https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definitions/#validation-rules">Validation rules</a>
+ * @see <a
+ *     href="https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definitions/#validation-rules">Validation
+ *     rules</a>
  */
 public final class Escaping {
 
-    /** Words of the language that are no names. */
+    /** CEL's reserved words. */
     static final Set<String> KEYWORDS = Set.of(
             "true",
             "false",

@@ -2,13 +2,13 @@ package io.davit.cel;
 
 import org.jspecify.annotations.Nullable;
 
-/** An object whose fields are made when an expression asks for them, such as a policy's {@code variables}. */
+/** An object whose fields are computed lazily, such as a policy's {@code variables}. */
 @FunctionalInterface
 public interface Fields {
 
     /**
-     * The field, or null where there is none: JSON, a {@link Value}, an {@link Outcome} (whose failure is then the field's), or anything
-     * else that may be a variable. Asked for every time an expression meets it.
+     * Returns the field, or null if it does not exist. The value is JSON, a {@link Value}, an {@link Outcome} (whose
+     * error becomes the field's), or anything else that a variable may be. Called on every access.
      */
     @Nullable
     Object field(String name);

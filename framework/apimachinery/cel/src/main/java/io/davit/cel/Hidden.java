@@ -4,7 +4,7 @@ import io.davit.cel.value.JsonBacked;
 import io.davit.model.json.Json;
 import tools.jackson.databind.JsonNode;
 
-/** Kept data that no schema tells about: it can be compared as a part of a whole, and nothing else. */
+/** Preserved unknown fields, which take part in equality checks but cannot be accessed. */
 record Hidden(JsonNode node) implements JsonBacked {
 
     @Override

@@ -1,15 +1,15 @@
 package io.davit.cel;
 
-/** What the checker finds out about an expression that nobody means to evaluate. */
+/** The result of type-checking an expression without compiling it. */
 public sealed interface Inference {
 
-    /** It gives a value of this type. */
+    /** The expression has this result type. */
     record Typed(Type type) implements Inference {}
 
     /**
-     * It is not well-formed, or its types do not fit.
+     * The expression has a syntax or type error.
      *
-     * @param faults in cel-go's words, with the lines and marks
+     * @param faults the errors in cel-go's format, with source snippets
      */
     record Faulty(String faults) implements Inference {}
 }

@@ -9,12 +9,12 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** JSON read as values, one level at a time. */
+/** Converts JSON to CEL values lazily, one level at a time. */
 public final class JsonValues {
 
     private JsonValues() {}
 
-    /** The value as the JSON alone tells it: numbers without a fraction are ints. */
+    /** Converts JSON without a schema. Numbers without a fraction are ints. */
     public static Object plain(@Nullable JsonNode node) {
         return switch (node) {
             case null -> Null.NULL;
@@ -35,7 +35,7 @@ public final class JsonValues {
         };
     }
 
-    /** The value as its type has it, or a failure when the data does not fit the type. */
+    /** Converts JSON to the declared type, or returns a failure if it does not match. */
     public static Object of(@Nullable JsonNode node, Type type) {
         if (node == null || node.isNull()) {
             return type.nullable() || type.kind() == Type.Kind.DYN

@@ -1,26 +1,26 @@
 package io.davit.cel;
 
-/** How an evaluation ended. */
+/** The result of an evaluation. */
 public sealed interface Outcome {
 
-    /** With a value. */
+    /** A value. */
     record Result(Value value) implements Outcome {}
 
-    /** With an error, in cel-go's words. */
+    /** An error, with cel-go's message. */
     record Failed(String message) implements Outcome {}
 
-    /** It would have cost more than it may. */
+    /** The cost limit was exceeded. */
     record OverBudget(Limit limit) implements Outcome {
 
-        /** What cel-go says of a call that was stopped. */
+        /** cel-go's message for an evaluation that exceeded its cost limit. */
         public static final String STOPPED = "operation cancelled: actual cost limit exceeded";
     }
 
-    /** Which limit it was. */
+    /** The limit that was exceeded. */
     enum Limit {
-        /** That of one evaluation. */
+        /** The limit of one evaluation. */
         CALL,
-        /** What all that share the budget may cost. */
+        /** The total of the shared budget. */
         TOTAL
     }
 }

@@ -13,7 +13,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/** A compiled expression. Any number of threads may evaluate it. */
+/** A compiled, thread-safe expression. */
 public final class Program {
 
     private final Plan plan;
@@ -24,15 +24,18 @@ public final class Program {
         this.types = types;
     }
 
-    /** The variables that it may ask for: a rule with {@code oldSelf} among them is a transition rule. */
+    /**
+     * Returns the variables that the expression references. A rule that references {@code oldSelf} is a transition
+     * rule.
+     */
     public Set<String> variables() {
         return Set.copyOf(plan.variables());
     }
 
     /**
-     * Evaluates. A variable is JSON (read as its declared type, where it lies), a {@link Value}, a boolean, long, double or string,
-     * {@link Fields}, an {@link Authorizer} or a {@link ResourceCheck}, an {@link Optional} of these, or null for JSON's null; a variable
-     * that the map does not have is missing.
+     * Evaluates the expression. A variable is JSON (read in place as its declared type), a {@link Value}, a boolean,
+     * long, double or string, {@link Fields}, an {@link Authorizer}, a {@link ResourceCheck}, an {@link Optional} of
+     * these, or null for JSON null. A variable that is not in the map is missing.
      */
     public Outcome evaluate(Map<String, ?> variables, Budget budget) {
         return evaluate(
@@ -43,7 +46,10 @@ public final class Program {
                 budget);
     }
 
-    /** As with a map: the function answers null for a variable that is missing. Each is asked for once at most. */
+    /**
+     * Evaluates the expression with lazily resolved variables. The function is called at most once per variable, and
+     * returns null for a missing one.
+     */
     public Outcome evaluate(Function<String, @Nullable Object> variables, Budget budget) {
         Plan.Run run = plan.run(name -> read(variables.apply(name), types.get(name)), budget.perCall());
         boolean paid = budget.spend(run.cost());
@@ -75,7 +81,7 @@ public final class Program {
         };
     }
 
-    /** Fields that the caller makes. */
+    /** Adapts caller-provided {@link Fields}. */
     private static final class LazyFields extends MapValue {
 
         private final Fields fields;

@@ -1,5 +1,5 @@
 package io.davit.cel;
 
-/** What {@code authorizer.requestResource} is: the resource of a request, to be asked about. */
+/** The value of {@code authorizer.requestResource}: an authorization check for the request's resource. */
 public record ResourceCheck(
         Authorizer authorizer, String group, String resource, String subresource, String namespace, String name) {}

@@ -16,9 +16,12 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Types of CEL from structural schemas. Sizes that a schema does not bound are bounded by what fits into one request.
+ * Derives CEL types from structural schemas. Sizes that a schema leaves unbounded are bounded by the maximum request
+ * size.
  *
- * @see <a href="https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definitions/#validation-rules">Validation rules</a>
+ * @see <a
+ *     href="https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definitions/#validation-rules">Validation
+ *     rules</a>
  */
 final class SchemaTypes {
 
@@ -27,10 +30,10 @@ final class SchemaTypes {
     private static final long LONGEST_DATE = 12;
     private static final String QUANTITY = "io.k8s.apimachinery.pkg.api.resource.Quantity";
 
-    /** Most fields of most definitions have this type, so they share it. */
+    /** A shared instance, because most fields of most CRDs have this type. */
     private static final Type PLAIN_STRING = Type.string(LONGEST_STRING);
 
-    /** The definitions that are being read: one within itself is an object without fields. */
+    /** The definitions being resolved. A recursive reference becomes an object without fields. */
     private final Set<String> open = new HashSet<>();
 
     private final @Nullable Schema metadata;
@@ -49,7 +52,7 @@ final class SchemaTypes {
         if (reference.isEmpty()) {
             return resolved(schema, root, name);
         }
-        // OpenAPI calls a quantity a string or a number, and what is one of two types cannot be reached
+        // OpenAPI declares a quantity as a string or a number, and union types are not accessible
         if (reference.equals(QUANTITY)) {
             return null;
         }
@@ -70,7 +73,7 @@ final class SchemaTypes {
         }
         return switch (schema.type()) {
             case "array" -> list(schema, name);
-            // at the root of a resource there is always something to name, whatever its schema says
+            // a resource root always has accessible fields, whatever its schema says
             case "object" -> object(schema, root, name);
             case "string" -> string(schema);
             case "boolean" -> scalar(schema, Type.BOOL);
@@ -224,7 +227,7 @@ final class SchemaTypes {
                 .build();
     }
 
-    /** Schemas count characters and costs go by bytes, of which a character has four at most. */
+    /** Schemas count characters, but costs count bytes, up to four per character. */
     private static long stringLength(Schema schema, long otherwise) {
         Long maxLength = schema.constraints().maxLength();
         return maxLength == null ? otherwise : notNegative(maxLength) * 4;

@@ -15,14 +15,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A type of CEL as Kubernetes declares it: beside what the checker needs, how large values may get, which cost estimates go by, and how
- * JSON is read as a value of it. Immutable.
+ * An immutable CEL type with Kubernetes' additions, like {@code DeclType}: the size bounds for cost estimation, and the
+ * mapping from JSON.
  */
 public final class Type implements DeclaredType {
 
-    /** How JSON is read, which tells more apart than CEL's types do. */
+    /** The JSON mapping, which is more specific than CEL's types. */
     public enum Kind {
-        /** Whatever the JSON is. */
+        /** Any JSON value. */
         DYN,
         INT_OR_STRING,
         NULL,
@@ -39,13 +39,13 @@ public final class Type implements DeclaredType {
         MAP,
         OBJECT,
         OPTIONAL,
-        /** A value that a library or the caller makes; JSON is never read as one. */
+        /** A value created by a library or the caller, never from JSON. */
         OPAQUE,
-        /** Kept data that expressions cannot reach, only compare as part of a whole. */
+        /** Preserved unknown fields, which expressions can compare but not access. */
         HIDDEN
     }
 
-    /** As large as anything can be in one request, and as upstream counts it. */
+    /** The maximum request size that Kubernetes assumes. */
     static final long LARGEST_REQUEST = 3L * 1024 * 1024;
 
     static final long UNBOUNDED = Long.MAX_VALUE;
@@ -81,7 +81,7 @@ public final class Type implements DeclaredType {
     private final boolean nullable;
     private final ListKeys listKeys;
 
-    /** How a list with a schema is compared and joined. */
+    /** The list type, which determines equality and concatenation. */
     public sealed interface ListKeys {
         /** Element by element. */
         record Atomic() implements ListKeys {}
@@ -107,31 +107,32 @@ public final class Type implements DeclaredType {
     }
 
     /**
-     * The type that a schema's values have in expressions; null where they cannot be reached.
+     * Returns the CEL type of a schema's values, or null if they are not accessible.
      *
-     * @param resourceRoot whether it is the schema of a whole resource, whose apiVersion, kind and two fields of metadata are always there
+     * @param resourceRoot whether this is the root of a resource, which always has apiVersion, kind and two metadata
+     *     fields
      */
     public static @Nullable Type of(Schema schema, boolean resourceRoot) {
         return SchemaTypes.of(schema, resourceRoot, "selfType", null);
     }
 
     /**
-     * The type of whole resources as OpenAPI documents tell their schemas: where a custom resource, or one in it, has metadata, these are
-     * known to the last field, whatever its definition says of them.
+     * Returns the type of a resource as published in OpenAPI, where the metadata of custom and embedded resources is
+     * fully typed regardless of the CRD.
      *
-     * @param name unique among the types that one expression may meet; messages show it
-     * @param metadata the schema of metadata; null for the schema's own
+     * @param name a name for messages, unique among the types of one expression
+     * @param metadata the metadata schema, or null to use the schema's own
      */
     public static @Nullable Type ofResource(Schema schema, String name, @Nullable Schema metadata) {
         return SchemaTypes.of(schema, true, name, metadata);
     }
 
-    /** A string of so many characters at most. */
+    /** Returns a string type with a maximum length. */
     public static Type string(long maxLength) {
         return builder(Kind.STRING, SimpleType.STRING).sizes(2, maxLength).build();
     }
 
-    /** Something of which only the size is known before it is met. */
+    /** Returns a dynamic type with a maximum size. */
     public static Type any(long maxSize) {
         return builder(Kind.DYN, SimpleType.ANY).sizes(1, maxSize).build();
     }
@@ -160,9 +161,9 @@ public final class Type implements DeclaredType {
     }
 
     /**
-     * An object with these fields, by their names as they are in JSON.
+     * Returns an object type with the given fields, keyed by their JSON names.
      *
-     * @param name unique among the types that one expression may meet; messages show it
+     * @param name a name for messages, unique among the types of one expression
      */
     public static Type object(String name, Map<String, Type> members) {
         Map<String, Type> fields = new LinkedHashMap<>();
@@ -196,7 +197,7 @@ public final class Type implements DeclaredType {
         return builder(Kind.OPAQUE, celType).build();
     }
 
-    /** A value of this type, or none. */
+    /** Returns the optional type of this type. */
     public Type optional() {
         return builder(Kind.OPTIONAL, OptionalType.create(celType))
                 .element(this)
@@ -217,24 +218,27 @@ public final class Type implements DeclaredType {
         return kind == Kind.OPTIONAL;
     }
 
-    /** What the checker of dev.cel knows it as. */
+    /** Returns the corresponding type of the dev.cel checker. */
     @Override
     public CelType celType() {
         return celType;
     }
 
-    /** How few bytes of JSON a value may have. */
+    /** Returns the minimum serialized size of a value, in bytes. */
     public long minimumSize() {
         return minimumSize;
     }
 
-    /** How many elements, entries or characters a value may have; 0 for what has none, {@link Long#MAX_VALUE} for no bound. */
+    /**
+     * Returns the maximum number of elements, entries or characters: 0 for unsized types, {@link Long#MAX_VALUE} if
+     * unbounded.
+     */
     @Override
     public long maxElements() {
         return maxElements;
     }
 
-    /** How often a value of this type may occur in one request at most. */
+    /** Returns the maximum number of values of this type that fit into one request. */
     public long maxCardinality() {
         return LARGEST_REQUEST / (minimumSize + 1);
     }
@@ -244,7 +248,7 @@ public final class Type implements DeclaredType {
         return key;
     }
 
-    /** Of a list's elements, of a map's values, of what is in an optional. */
+    /** Returns the element type of a list, or the value type of a map or optional. */
     @Override
     public @Nullable Type element() {
         return element;
@@ -256,7 +260,7 @@ public final class Type implements DeclaredType {
         return fields;
     }
 
-    /** The field with a name as it is written in an expression, where a keyword may stand without escaping. */
+    /** Returns the field for an identifier in an expression, where reserved words need not be escaped. */
     @Override
     public @Nullable Type field(String identifier) {
         Type type = fields.get(identifier);
@@ -280,13 +284,13 @@ public final class Type implements DeclaredType {
         return listKeys;
     }
 
-    /** As messages about faults name it: {@code list(string)}, {@code duration}. */
+    /** Returns the name used in compile errors, such as {@code list(string)} or {@code duration}. */
     @Override
     public String toString() {
         return TypeNames.format(celType);
     }
 
-    /** As messages about the type of a result name it: {@code google.protobuf.Duration}. */
+    /** Returns the name used in result type errors, such as {@code google.protobuf.Duration}. */
     public String declaredName() {
         return TypeNames.declared(celType);
     }
@@ -303,7 +307,7 @@ public final class Type implements DeclaredType {
         return new Builder(kind, celType);
     }
 
-    /** Collects a type; used once. */
+    /** A single-use builder. */
     static final class Builder {
 
         private final Kind kind;

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import tools.jackson.databind.node.ArrayNode;
 
-/** A JSON array. Where its schema says so it is compared and joined as a set, or as a map of its elements' keys. */
+/** A JSON array. Equality and concatenation follow its {@code x-kubernetes-list-type}. */
 final class TypedList extends JsonList {
 
     private final Type type;
@@ -49,7 +49,7 @@ final class TypedList extends JsonList {
                 : KeyedList.of(this, type.listKeys()).equalTo(other);
     }
 
-    /** The elements of a set or of a list that is a map, found by what makes them unique. */
+    /** A list of type set or map, indexed by element identity. */
     static final class KeyedList extends PlainList {
 
         private final Type.ListKeys keys;
@@ -65,7 +65,7 @@ final class TypedList extends JsonList {
             return new KeyedList(elements, keys);
         }
 
-        /** Elements that are there already keep their place; in a map the later value counts. */
+        /** Existing elements keep their position. In a map list, the later value wins. */
         @Override
         public ListValue plus(ListValue other) {
             List<Object> all = new ArrayList<>(elements);
@@ -88,7 +88,7 @@ final class TypedList extends JsonList {
             return new KeyedList(all, keys);
         }
 
-        /** In any order. */
+        /** Ignores the order of elements. */
         @Override
         public Object equalTo(ListValue other) {
             if (size() != other.size()) {

@@ -18,7 +18,7 @@ public final class Value {
         this.content = content;
     }
 
-    /** As expressions compute with it; what one expression gives may be another's variable. */
+    /** Returns the internal representation, which can be passed to another expression as a variable. */
     Object content() {
         return content;
     }
@@ -42,9 +42,9 @@ public final class Value {
     }
 
     /**
-     * As JSON: times and durations as text, bytes in base64, an empty optional as null.
+     * Converts the value to JSON: timestamps and durations as strings, bytes in Base64, and an empty optional as null.
      *
-     * @throws IllegalStateException for what has no JSON, such as a type; the message says so
+     * @throws IllegalStateException for a value without a JSON form, such as a type
      */
     public JsonNode toJson() {
         return ToJson.of(content);
@@ -56,8 +56,8 @@ public final class Value {
     }
 
     /**
-     * Where an object that an expression has made holds another one whose type is not named after its place, as {@code Object.spec} is after
-     * {@code spec} in {@code Object}; one text for each.
+     * Returns an error for each nested object whose type name does not match its field path, as {@code Object.spec}
+     * matches {@code spec} in {@code Object}.
      */
     public List<String> misplacedTypes() {
         return MisplacedTypes.in(content);

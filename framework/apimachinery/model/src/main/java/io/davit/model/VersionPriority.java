@@ -5,13 +5,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Which of a custom group's versions comes first: {@code v10, v2, v1, v3beta1, v1beta2, v1alpha1, foo1, foo10}.
+ * Orders a CRD's versions by priority: {@code v10, v2, v1, v3beta1, v1beta2, v1alpha1, foo1, foo10}.
  *
- * @see <a href="https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definition-versioning/#version-priority">Version priority</a>
+ * @see <a
+ *     href="https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definition-versioning/#version-priority">Version
+ *     priority</a>
  */
 public final class VersionPriority {
 
-    /** The best first. */
+    /** Sorts the highest priority first. */
     public static final Comparator<String> BEST_FIRST = (one, other) -> compare(read(one), read(other));
 
     /** At most nine digits each, so that they are numbers; longer ones are names like any other. */

@@ -1,4 +1,4 @@
-/** The names every part of Davit speaks: groups, versions, kinds and resources. */
+/** API identifiers: groups, versions, kinds and resources. */
 @NullMarked
 package io.davit.model;
 

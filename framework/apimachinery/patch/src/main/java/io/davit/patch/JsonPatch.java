@@ -16,14 +16,14 @@ import tools.jackson.databind.node.NullNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A JSON Patch: operations that are applied in order, all or none.
+ * A JSON Patch, whose operations are applied in order and atomically.
  *
- * <p>A patch is parsed once and applied as often as a conflict demands; the object it is applied to never changes. Beyond the
- * standard, as API servers have it: {@code replace} of a missing member adds it, {@code copy} from a missing one copies null,
- * negative indices count from the end, a missing {@code value} is null, and what stands before a path's first slash is ignored.
- * But {@code test} compares values, as the standard has it, where kube-apiserver compares their texts.
- * A document has at most 10 000 operations (413), all its copies together at most 3 MiB, and its result at most
- * {@link Json#MAX_DEPTH} levels. Documents that are none are 400, operations that don't fit are 422.
+ * <p>A patch is parsed once and can be reapplied after conflicts; it never modifies its input. It deviates from the
+ * standard as kube-apiserver does: {@code replace} adds a missing member, {@code copy} from a missing member copies
+ * null, negative indices count from the end, a missing {@code value} is null, and anything before a path's first slash
+ * is ignored. Unlike kube-apiserver, {@code test} compares values rather than their serialization. A patch has at most
+ * 10,000 operations (413), its copies total at most 3 MiB, and its result has at most {@link Json#MAX_DEPTH} levels. A
+ * malformed patch is a 400, and an inapplicable operation is a 422.
  *
  * @see <a href="https://www.rfc-editor.org/rfc/rfc6902">RFC 6902</a>
  */
@@ -109,19 +109,19 @@ public final class JsonPatch {
         throw PatchErrors.noObject(run.root);
     }
 
-    /** What became of a patch. */
+    /** The result of applying a patch. */
     public sealed interface Result {
 
         record Patched(ObjectNode object) implements Result {}
 
-        /** A {@code test} found something else. */
+        /** A {@code test} operation failed. */
         record TestFailed() implements Result {}
 
-        /** An operation does not fit the object, for this reason. */
+        /** An operation cannot be applied to the object. */
         record Unfit(String why) implements Result {}
     }
 
-    /** An operation that does not fit, on its way out. */
+    /** Thrown internally for an operation that cannot be applied. */
     private static final class Misfit extends RuntimeException {
 
         private static final long serialVersionUID = 1L;
@@ -147,7 +147,7 @@ public final class JsonPatch {
         }
     }
 
-    /** The patched object as a refusal shows it; the patch must fit. */
+    /** Formats the patched object for an error message. The patch must be applicable. */
     public String shown(ObjectNode object) {
         Run run = new Run(object.deepCopy());
         operations.forEach(run::apply);
@@ -191,7 +191,7 @@ public final class JsonPatch {
     /** One application: the document as it is after the operations so far. */
     private static final class Run {
 
-        /** What paths led through. */
+        /** The objects that paths have traversed. */
         private final Set<JsonNode> opened = Collections.newSetFromMap(new IdentityHashMap<>());
 
         private JsonNode root;
@@ -326,7 +326,7 @@ public final class JsonPatch {
             return found == null ? NullNode.getInstance() : found;
         }
 
-        /** What holds the end of a path. */
+        /** Returns the container of the last path segment. */
         private JsonNode parent(String path, String missing) {
             JsonNode at = root;
             for (String part : Pointer.parents(path, () -> Misfit.missing(missing))) {

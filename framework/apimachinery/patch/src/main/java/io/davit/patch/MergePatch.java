@@ -13,10 +13,10 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A JSON Merge Patch: maps are merged, null removes a member, everything else replaces what is there.
+ * A JSON Merge Patch: maps are merged, null removes a member, and any other value replaces the existing one.
  *
- * <p>The object a patch is applied to never changes. Other than in the standard, and as API servers have it, null members of maps
- * are also left out inside lists that replace something that is no map. Documents that are no JSON object are 400.
+ * <p>It never modifies its input. Unlike the standard, and like kube-apiserver, it also drops null members inside lists
+ * that replace a non-map value. A patch that is not a JSON object is a 400.
  *
  * @see <a href="https://www.rfc-editor.org/rfc/rfc7396">RFC 7396</a>
  */
@@ -66,7 +66,7 @@ public final class MergePatch {
         return result;
     }
 
-    /** The patched object as a refusal shows it. */
+    /** Formats the patched object for an error message. */
     public String shown(ObjectNode object) {
         Set<JsonNode> opened = Collections.newSetFromMap(new IdentityHashMap<>());
         ObjectNode result = object.deepCopy();

@@ -14,7 +14,7 @@ final class PatchErrors {
 
     private PatchErrors() {}
 
-    /** Reads a patch document; what is no JSON is a bad request. */
+    /** Parses a patch document. Malformed JSON is a bad request. */
     static JsonDocument read(byte[] document) {
         try {
             return JsonDocument.read(document);
@@ -32,7 +32,7 @@ final class PatchErrors {
         return undecodable(wrong(actual, goType));
     }
 
-    /** The same where upstream says no more than its reader does. */
+    /** Like {@code wrongType}, for cases where Kubernetes reports only the decoder's message. */
     static ApiException wrongRoot(JsonNode actual, String goType) {
         return ApiException.badRequest(wrong(actual, goType));
     }

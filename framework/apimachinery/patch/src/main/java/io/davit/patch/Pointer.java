@@ -4,12 +4,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** Paths of JSON Patch, taken apart the way API servers do. */
+/** Parses JSON pointers as kube-apiserver does. */
 final class Pointer {
 
     private Pointer() {}
 
-    /** The unescaped names between the first and the last slash. A path without a slash is refused. */
+    /** Returns the unescaped names between the first and the last slash. A path without a slash is rejected. */
     static List<String> parents(String path, Supplier<? extends RuntimeException> refusal) {
         int start = path.indexOf('/');
         if (start < 0) {

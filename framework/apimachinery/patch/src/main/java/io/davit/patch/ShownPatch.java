@@ -11,8 +11,8 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Patches and what they made of an object, as the refusal of a patch shows them. A document that was patched as text keeps the order
- * of its members, but where a patch looked into it: there they are sorted.
+ * Formats patches and patched objects for error messages. As in Kubernetes, members keep their order except in objects
+ * that the patch traversed, where they are sorted.
  */
 final class ShownPatch {
 
@@ -20,7 +20,7 @@ final class ShownPatch {
 
     private ShownPatch() {}
 
-    /** Compact JSON that is safe in a web page, with the members of these objects sorted. */
+    /** Returns compact, HTML-escaped JSON in which the members of the given objects are sorted. */
     static String json(JsonNode document, Set<JsonNode> opened) {
         return Json.text(arranged(document, opened))
                 .replace("<", "\\u003c")

@@ -123,8 +123,8 @@ final class StrategicListMerge {
     }
 
     /**
-     * The live elements in the order that counts for those the patch doesn't order. In Kubernetes a merge works in the live list itself:
-     * what is new stands in it where something was deleted.
+     * Returns the live elements in the order that applies to those the patch does not order. Kubernetes merges in
+     * place, so new elements take the positions of deleted ones.
      */
     private List<JsonNode> remembered(@Nullable ArrayNode live, @Nullable ArrayNode patch) {
         List<JsonNode> old = StrategicMergePatch.elements(live);
@@ -249,7 +249,7 @@ final class StrategicListMerge {
         return Trees.scalar(value);
     }
 
-    /** Whether the lists hold maps, rather than plain values; a mixture, null, and lists in lists are refused. */
+    /** Returns whether the lists contain maps rather than scalars. Mixed lists, nulls and nested lists are rejected. */
     private static boolean holdsMaps(ArrayNode... lists) {
         JsonNode first = null;
         for (ArrayNode list : lists) {

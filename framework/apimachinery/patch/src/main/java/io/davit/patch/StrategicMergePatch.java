@@ -16,14 +16,16 @@ import tools.jackson.databind.node.LongNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A strategic merge patch: a merge patch that knows from the kind's schema which lists are merged, and by which key.
+ * A strategic merge patch, which uses the kind's schema to decide which lists are merged and by which key.
  *
- * <p>Elements that are new come before those that were there, in the order of the patch. {@code $patch} replaces or deletes a map
- * or an element, {@code $retainKeys} drops the other members, {@code $deleteFromPrimitiveList/x} takes values out of a list, and
- * {@code $setElementOrder/x} orders one. The object a patch is applied to never changes, and keeps its apiVersion and kind.
- * Malformed directives are 400, what doesn't fit the object is 422.
+ * <p>New elements come before existing ones, in the order of the patch. {@code $patch} replaces or deletes a map or an
+ * element, {@code $retainKeys} drops the other members, {@code $deleteFromPrimitiveList/x} removes values from a list,
+ * and {@code $setElementOrder/x} orders one. The input is never modified, and keeps its apiVersion and kind. A
+ * malformed directive is a 400, and an inapplicable patch is a 422.
  *
- * @see <a href="https://github.com/kubernetes/community/blob/master/contributors/devel/sig-api-machinery/strategic-merge-patch.md">Strategic merge patch</a>
+ * @see <a
+ *     href="https://github.com/kubernetes/community/blob/master/contributors/devel/sig-api-machinery/strategic-merge-patch.md">Strategic
+ *     merge patch</a>
  */
 public final class StrategicMergePatch {
 
@@ -75,7 +77,7 @@ public final class StrategicMergePatch {
         return result;
     }
 
-    /** The patch itself: that is what a refusal shows. */
+    /** Formats the patch itself for an error message. */
     public String shown() {
         return ShownPatch.printed(patch);
     }
@@ -89,7 +91,7 @@ public final class StrategicMergePatch {
         }
     }
 
-    /** Merges {@code patch} into {@code into}; both are used up. */
+    /** Merges {@code patch} into {@code into}, modifying both. */
     static ObjectNode mergeMap(ObjectNode into, ObjectNode patch, @Nullable Schema schema) {
         JsonNode directive = patch.get(DIRECTIVE);
         if (directive != null) {
@@ -138,7 +140,7 @@ public final class StrategicMergePatch {
         }
     }
 
-    /** A value that takes the place of nothing, or of something of another type: nulls and directives in it mean nothing. */
+    /** Prepares a value that is added or replaces one of another type, where nulls and directives have no meaning. */
     private static JsonNode asSent(JsonNode value) {
         dropNulls(value);
         dropDirectives(value);

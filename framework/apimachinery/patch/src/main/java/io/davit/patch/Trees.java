@@ -16,7 +16,10 @@ final class Trees {
         return node.isNumber() ? node.numberValue().toString() : node;
     }
 
-    /** {@code so} many bytes and those of a tree, roughly as JSON; more than {@code max}, or too deep a tree, is refused. */
+    /**
+     * Returns {@code so} plus the approximate JSON size of a tree. Rejects a total above {@code max} and excessive
+     * nesting.
+     */
     static int measure(JsonNode node, int so, int max) {
         return measure(node, so, max, 0);
     }

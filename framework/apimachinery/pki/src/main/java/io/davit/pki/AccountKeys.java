@@ -16,12 +16,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The RSA keys of service account tokens. One signs; tokens that older ones have signed are valid too.
+ * The RSA keys for service account tokens. The newest key signs, and older keys still verify.
  *
- * <p>In a directory they are {@code sa.key} and {@code sa.pub}, as kubeadm names them. Whoever deletes {@code sa.key} gets a new one, and the old
- * one's tokens stay valid until its part of {@code sa.pub} is deleted.
+ * <p>They are stored as {@code sa.key} and {@code sa.pub}, as in kubeadm. Deleting {@code sa.key} generates a new key;
+ * tokens of the old one stay valid until its entry in {@code sa.pub} is removed.
  *
- * <p>The first key is made when the first token needs it, which takes a moment.
+ * <p>The first key is generated lazily for the first token, which takes a moment.
  */
 public final class AccountKeys {
 
@@ -33,7 +33,7 @@ public final class AccountKeys {
     private @Nullable RSAPrivateCrtKey signing;
     private @Nullable List<RSAPublicKey> trusted;
 
-    /** When the files were written that are in use. */
+    /** The modification times of the loaded files. */
     private List<FileTime> written = List.of();
 
     private AccountKeys(@Nullable Path directory) {
@@ -48,18 +48,18 @@ public final class AccountKeys {
         return new AccountKeys(null);
     }
 
-    /** What signs new tokens. */
+    /** Returns the current signing key. */
     public synchronized RSAPrivateCrtKey signing() {
         List<RSAPublicKey> known = trusted();
         return signing == null ? change(known) : signing;
     }
 
-    /** Signs with a new key from now on. */
+    /** Rotates the signing key. */
     synchronized void renew() {
         change(trusted());
     }
 
-    /** All who verify tokens have to know a key before the first token is signed with it, so the public part is written first. */
+    /** Verifiers must know a key before it signs a token, so the public key is written first. */
     private RSAPrivateCrtKey change(List<RSAPublicKey> known) {
         RSAPrivateCrtKey made = (RSAPrivateCrtKey) Authority.newRsaKeyPair().getPrivate();
         trust(made, known);
@@ -70,9 +70,9 @@ public final class AccountKeys {
     }
 
     /**
-     * Uses what somebody has put into the directory since.
+     * Reloads the keys if the files have changed.
      *
-     * @throws PkiException when it cannot be read; then everything is as before
+     * @throws PkiException if they cannot be read, in which case nothing has changed
      */
     public synchronized void takeOver() {
         if (trusted == null || written.equals(written())) {
@@ -96,7 +96,7 @@ public final class AccountKeys {
         return times;
     }
 
-    /** What tokens may have been signed with; the newest first. It is empty while there has never been one. */
+    /** Returns the verification keys, newest first. Empty until the first key is generated. */
     public synchronized List<RSAPublicKey> trusted() {
         if (trusted == null) {
             written = written();
@@ -110,12 +110,12 @@ public final class AccountKeys {
         return trusted;
     }
 
-    /** Names the key that signs new tokens, without telling it. */
+    /** Returns the fingerprint of the signing key. */
     public String fingerprint() {
         return fingerprint(publicOf(signing()));
     }
 
-    /** Whether tokens are known that were signed with the key of this {@linkplain #fingerprint name}. */
+    /** Returns whether the key with this {@linkplain #fingerprint fingerprint} is a verification key. */
     public boolean trusts(String fingerprint) {
         return trusted().stream().anyMatch(key -> fingerprint(key).equals(fingerprint));
     }

@@ -8,7 +8,7 @@ import java.util.Collection;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
 
-/** Trusts certificates that the given authorities have signed, and no others. */
+/** Creates trust managers that trust only the given CAs. */
 public final class Authorities {
 
     private Authorities() {}

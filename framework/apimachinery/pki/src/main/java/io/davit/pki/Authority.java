@@ -36,10 +36,10 @@ import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A certificate authority that can sign: EC P-256 with SHA-256.
+ * A certificate authority with its signing key, using ECDSA P-256 with SHA-256.
  *
- * <p>Its certificate holds for ten years, what it issues for one, never longer than itself. Validity begins five minutes early,
- * for clocks that lag.
+ * <p>Its certificate is valid for ten years. Issued certificates are valid for one year, but never beyond the CA's.
+ * Validity is backdated by five minutes to allow for clock skew.
  *
  * @see <a href="https://www.rfc-editor.org/rfc/rfc5280">RFC 5280</a>
  */
@@ -69,12 +69,12 @@ record Authority(Credential credential) {
         return issue(keys, commonName(name), List.of(KeyPurposeId.id_kp_serverAuth), alternatives(hosts), now);
     }
 
-    /** When an authority of this class made a certificate. */
+    /** Returns the time at which a certificate was issued by this class. */
     static Instant issuedAt(X509Certificate certificate) {
         return certificate.getNotBefore().toInstant().plus(CLOCK_LAG);
     }
 
-    /** For servers that are each other's clients. */
+    /** Issues a certificate for both server and client authentication. */
     Credential member(KeyPair keys, String name, HostNames hosts, Instant now) {
         return issue(
                 keys,
@@ -102,7 +102,7 @@ record Authority(Credential credential) {
         return issue(keys, subject.build(), List.of(KeyPurposeId.id_kp_clientAuth), null, now);
     }
 
-    /** What somebody else asked for, with the key that only she has. */
+    /** Signs a certificate signing request. */
     X509Certificate sign(SigningRequest request, Usages usages, Instant now, Instant end) {
         X509Certificate issuer = credential.certificate();
         try {
@@ -142,7 +142,7 @@ record Authority(Credential credential) {
         return newKeyPair("EC", new ECGenParameterSpec("secp256r1"));
     }
 
-    /** For clients: each client library reads RSA keys. It takes up to a second. */
+    /** Generates an RSA key pair for a client, since all client libraries support RSA. Takes up to a second. */
     static KeyPair newRsaKeyPair() {
         return newKeyPair("RSA", new RSAKeyGenParameterSpec(2048, RSAKeyGenParameterSpec.F4));
     }

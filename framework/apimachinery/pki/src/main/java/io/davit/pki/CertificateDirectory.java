@@ -7,10 +7,10 @@ import java.time.Clock;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** What a {@link Keyring} keeps in its directory, for whoever administers it. A server may be using it meanwhile. */
+/** Administers the certificates in a {@link Keyring}'s directory, which a server may be using concurrently. */
 public final class CertificateDirectory {
 
-    /** All names that there can be: those of the files without an ending. */
+    /** All possible certificate names, which are the file names without extension. */
     public static final List<String> NAMES = Stream.of(
                     List.of(
                             KeyringFiles.AUTHORITY,
@@ -44,7 +44,7 @@ public final class CertificateDirectory {
         return new CertificateDirectory(directory, files, clock);
     }
 
-    /** The names of the certificates that are there. */
+    /** Returns the names of the existing certificates. */
     public List<String> names() {
         return NAMES.stream().filter(files::has).toList();
     }
@@ -54,26 +54,26 @@ public final class CertificateDirectory {
         return files.readPair(name).certificate();
     }
 
-    /** Makes a new certificate for the same key. Those that the authority has signed before stay valid. */
+    /** Reissues a certificate for the same key. Previously issued certificates stay valid. */
     public X509Certificate renew(String name) {
         return files.renew(name).certificate();
     }
 
     /**
-     * Makes an authority for etcd, and certificates for its servers, peers and clients. Those that are there already are renewed.
+     * Creates a CA for etcd and certificates for its servers, peers and clients. Existing certificates are renewed.
      *
-     * @param hosts at which the servers are reached
+     * @param hosts the hosts of the servers
      */
     public void makeForEtcd(HostNames hosts) {
         new EtcdCertificates(files, clock).make(hosts);
     }
 
-    /** Lets a new key sign the tokens of service accounts. Tokens that older ones have signed stay valid. */
+    /** Rotates the service account signing key. Existing tokens stay valid. */
     public void renewAccountKey() {
         AccountKeys.in(directory).renew();
     }
 
-    /** A client certificate with a new key, valid for a year. Nobody can take it back. */
+    /** Issues a client certificate with a new key. It is valid for a year and cannot be revoked. */
     public Credential issue(String user, List<String> groups) {
         return files.readAuthority(KeyringFiles.AUTHORITY)
                 .client(Authority.newRsaKeyPair(), user, groups, clock.instant());

@@ -11,17 +11,17 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
-/** A client's side of TLS: whom it trusts, and who it is. */
+/** Creates client-side TLS contexts. */
 public final class ClientTls {
 
     private ClientTls() {}
 
     /**
-     * Trusts servers with a certificate of one of the authorities.
+     * Returns a context that trusts the given CAs.
      *
-     * @param authorities none for those that the JDK trusts
-     * @param user whose certificate to show; null for nobody's
-     * @throws PkiException when they cannot be used
+     * @param authorities the CAs, or empty for the JDK's default trust store
+     * @param user the client certificate, or null for none
+     * @throws PkiException if the certificates cannot be used
      */
     public static SSLContext trusting(List<X509Certificate> authorities, @Nullable Credential user) {
         try {
@@ -31,7 +31,7 @@ public final class ClientTls {
         }
     }
 
-    /** Trusts any server, whoever it is: for those who ask for just that. */
+    /** Returns an insecure context that skips server verification. */
     public static SSLContext trustingAnybody(@Nullable Credential user) {
         try {
             return context(new TrustManager[] {new Anybody()}, user);
@@ -41,9 +41,9 @@ public final class ClientTls {
     }
 
     /**
-     * Trusts the server that shows one certificate.
+     * Returns a context that pins one server certificate.
      *
-     * @param fingerprint as {@link PinnedCertificate#fingerprint} tells it
+     * @param fingerprint as returned by {@link PinnedCertificate#fingerprint}
      */
     public static SSLContext trustingOnly(String fingerprint, @Nullable Credential user) {
         try {
@@ -54,9 +54,9 @@ public final class ClientTls {
     }
 
     /**
-     * Trusts the servers of one authority, which show its certificate, too.
+     * Returns a context that pins a CA, which the server must include in its chain.
      *
-     * @param hash as {@link PinnedAuthority#hash} tells it
+     * @param hash as returned by {@link PinnedAuthority#hash}
      */
     public static SSLContext trustingAuthority(String hash) {
         try {
@@ -73,7 +73,7 @@ public final class ClientTls {
         return tls;
     }
 
-    /** An extended trust manager also takes the place of the check of host names. */
+    /** An extended trust manager also replaces hostname verification. */
     private static final class Anybody extends X509ExtendedTrustManager {
 
         @Override

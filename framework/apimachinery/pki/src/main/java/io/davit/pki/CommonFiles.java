@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The files of a keyring that all servers of a cluster need to have in common: whoever has them may do everything. */
+/** The keyring files that all servers of a cluster must share. They grant full access to the cluster. */
 public final class CommonFiles {
 
     private static final String AUTHORITY = "ca.crt";
 
-    /** As kubeadm copies them to further control planes. */
+    /** The files that kubeadm copies to additional control plane nodes. */
     private static final List<String> NAMES = List.of(
             AUTHORITY,
             "ca.key",
@@ -28,9 +28,9 @@ public final class CommonFiles {
     private CommonFiles() {}
 
     /**
-     * By their names, as text.
+     * Returns the file contents by name.
      *
-     * @param directory of the keyring, which has all of them
+     * @param directory the keyring directory, which must contain all of them
      */
     public static Map<String, String> read(Path directory) {
         Map<String, String> files = new TreeMap<>();
@@ -46,10 +46,10 @@ public final class CommonFiles {
     }
 
     /**
-     * Makes the directory of a keyring that has these files. It appears whole; one that has them already stays as it is.
+     * Creates a keyring directory with these files atomically. A directory that already has them is unchanged.
      *
-     * @param files what {@link #read} has answered elsewhere
-     * @throws PkiException when the directory is another cluster's, or cannot be written
+     * @param files the result of {@link #read} on another server
+     * @throws PkiException if the directory belongs to another cluster or cannot be written
      */
     public static void write(Path directory, Map<String, String> files) {
         NAMES.stream().filter(name -> !files.containsKey(name)).findFirst().ifPresent(missing -> {

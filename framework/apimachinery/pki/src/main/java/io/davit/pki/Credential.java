@@ -15,8 +15,8 @@ import javax.naming.ldap.Rdn;
 /**
  * A private key with its certificate chain.
  *
- * @param key the private key; where Davit made it, RSA for clients and EC P-256 for servers and authorities
- * @param chain the owner's certificate first, then the authorities above it
+ * @param key the private key; Davit generates RSA for clients and EC P-256 for servers and CAs
+ * @param chain the leaf certificate, followed by its issuers
  */
 public record Credential(PrivateKey key, List<X509Certificate> chain) {
 
@@ -27,12 +27,12 @@ public record Credential(PrivateKey key, List<X509Certificate> chain) {
         }
     }
 
-    /** What PEM texts hold: certificates, and a key in PKCS #8 (EC, RSA or EdDSA), PKCS #1 (RSA) or by itself (EC). */
+    /** Parses PEM certificates and a key in PKCS #8 (EC, RSA or EdDSA), PKCS #1 (RSA) or SEC 1 (EC). */
     public static Credential fromPem(byte[] certificates, byte[] key) throws GeneralSecurityException {
         return new Credential(Pem.key(key), Pem.certificates(certificates));
     }
 
-    /** The owner's certificate. */
+    /** Returns the leaf certificate. */
     public X509Certificate certificate() {
         return chain.getFirst();
     }
@@ -41,7 +41,7 @@ public record Credential(PrivateKey key, List<X509Certificate> chain) {
         return new KeyPair(certificate().getPublicKey(), key);
     }
 
-    /** Whether the key is that of the owner's certificate. */
+    /** Returns whether the key matches the leaf certificate. */
     boolean isPair() {
         PublicKey publicKey = certificate().getPublicKey();
         if (key instanceof RSAKey ours && publicKey instanceof RSAKey theirs) {

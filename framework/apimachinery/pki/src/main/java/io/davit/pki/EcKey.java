@@ -7,7 +7,7 @@ import java.security.GeneralSecurityException;
 import java.util.HexFormat;
 
 /**
- * An EC key as OpenSSL and cfssl write it: the key itself, which PKCS #8 puts a header before.
+ * Handles EC private keys in the SEC 1 format that OpenSSL and cfssl write, which is PKCS #8 without its header.
  *
  * @see <a href="https://www.rfc-editor.org/rfc/rfc5915#section-3">RFC 5915</a>
  */

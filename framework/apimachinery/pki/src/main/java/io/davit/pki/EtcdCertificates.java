@@ -8,9 +8,11 @@ import java.time.Clock;
 import java.util.List;
 
 /**
- * Certificates for etcd, of an authority of its own: whoever gets into etcd can read and change the whole cluster. The files are those of kubeadm.
+ * The certificates for etcd, in kubeadm's file layout. They have a separate CA, because access to etcd is full access
+ * to the cluster.
  *
- * @see <a href="https://kubernetes.io/docs/setup/best-practices/certificates/#all-certificates">PKI certificates and requirements</a>
+ * @see <a href="https://kubernetes.io/docs/setup/best-practices/certificates/#all-certificates">PKI certificates and
+ *     requirements</a>
  */
 final class EtcdCertificates {
 
@@ -32,7 +34,7 @@ final class EtcdCertificates {
         this.clock = clock;
     }
 
-    /** Makes all that are missing, and the others again for these hosts with the same keys. Only the authority stays as it is. */
+    /** Creates missing certificates and reissues the others for these hosts with the same keys. The CA is unchanged. */
     void make(HostNames hosts) {
         Path directory = files.file(DIRECTORY, "");
         try {

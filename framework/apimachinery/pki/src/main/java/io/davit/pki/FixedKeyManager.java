@@ -11,8 +11,8 @@ import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shows one certificate: as a client, to servers that accept its issuer; as a server, to everybody. The JDK's own manager needs a key store, which
- * takes 20,000 rounds of hashing to encrypt the key and to decrypt it again.
+ * Presents one certificate: as a client to servers that accept its issuer, and as a server to all clients. The JDK's
+ * key manager needs a key store, which takes 20,000 hash rounds to encrypt and decrypt the key.
  */
 final class FixedKeyManager extends X509ExtendedKeyManager {
 

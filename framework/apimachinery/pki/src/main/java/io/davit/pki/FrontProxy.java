@@ -7,11 +7,12 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * With what the API server speaks to extension API servers for its users: a client certificate of an authority of its own. Were it the common
- * authority, any client with a certificate could take any name there.
+ * The front proxy client certificate, with which the API server proxies requests to extension API servers. It has a
+ * separate CA; otherwise any client with a certificate could impersonate any user there.
  *
- * @see <a href="https://kubernetes.io/docs/tasks/extend-kubernetes/configure-aggregation-layer/#ca-reusage-and-conflicts">Configure the
- *     aggregation layer</a>
+ * @see <a
+ *     href="https://kubernetes.io/docs/tasks/extend-kubernetes/configure-aggregation-layer/#ca-reusage-and-conflicts">Configure
+ *     the aggregation layer</a>
  */
 public final class FrontProxy {
 
@@ -30,12 +31,12 @@ public final class FrontProxy {
         this.clock = clock;
     }
 
-    /** Whom extension API servers have to trust. */
+    /** Returns the CA that extension API servers must trust. */
     public X509Certificate authority() {
         return issuer().credential().certificate();
     }
 
-    /** What the API server shows to them. Made when it is first asked for, and again near its end. */
+    /** Returns the client certificate, which is issued lazily and renewed before it expires. */
     public synchronized Credential client() {
         if (client == null || Validity.of(client.certificate(), clock).isDue()) {
             client = issuer().client(Authority.newKeyPair(), CLIENT, List.of(), clock.instant());

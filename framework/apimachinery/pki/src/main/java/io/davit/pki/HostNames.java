@@ -12,10 +12,10 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The host names and addresses that a server answers to, as its certificate must name them.
+ * The subject alternative names of a serving certificate.
  *
- * @param names DNS names, lower case
- * @param addresses IP addresses as text, each in the JDK's own spelling
+ * @param names lowercase DNS names
+ * @param addresses IP addresses in the JDK's canonical form
  * @see <a href="https://kubernetes.io/docs/setup/best-practices/certificates/">PKI certificates and requirements</a>
  */
 public record HostNames(Set<String> names, Set<String> addresses) {
@@ -28,7 +28,10 @@ public record HostNames(Set<String> names, Set<String> addresses) {
         addresses = Set.copyOf(addresses);
     }
 
-    /** Sorts names from addresses; what is neither (a host called {@code my_pc}) is left out, as no client could check it. */
+    /**
+     * Separates DNS names from IP addresses. Invalid hosts such as {@code my_pc} are omitted, because no client could
+     * verify them.
+     */
     public static HostNames of(Collection<String> hosts) {
         Set<String> names = new LinkedHashSet<>();
         Set<String> addresses = new LinkedHashSet<>();
@@ -62,7 +65,7 @@ public record HostNames(Set<String> names, Set<String> addresses) {
         return of(hosts);
     }
 
-    /** This machine, for its own programs and by its name. */
+    /** Returns this machine's loopback names and host name. */
     public static HostNames ofThisMachine() {
         return of(List.of("localhost", "127.0.0.1", "::1", thisHost()));
     }
@@ -78,7 +81,7 @@ public record HostNames(Set<String> names, Set<String> addresses) {
                         serviceAddress)));
     }
 
-    /** These and the other's. */
+    /** Returns the union with other host names. */
     public HostNames and(HostNames other) {
         return new HostNames(union(names, other.names), union(addresses, other.addresses));
     }

@@ -11,17 +11,18 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The certificates of one installation: the authority, what the API server shows, and what its administrator shows.
+ * The certificates of one installation: the CA, the API server's serving certificate, and the administrator's client
+ * certificate.
  *
- * <p>They change when they are {@linkplain #renew() renewed}, so whoever keeps one for long asks for it again, or asks to be {@linkplain
- * #whenRenewed told}.
+ * <p>They change when they are {@linkplain #renew() renewed}, so long-lived users must fetch them again or {@linkplain
+ * #whenRenewed register a listener}.
  */
 public final class Keyring {
 
     /** The administrator's user name. */
     public static final String ADMINISTRATOR = "kubernetes-admin";
 
-    /** The group that may do everything. */
+    /** The superuser group. */
     public static final String ADMINISTRATORS = "system:masters";
 
     private final Clock clock;
@@ -33,10 +34,11 @@ public final class Keyring {
     private volatile Held held;
 
     /**
-     * Of certificates that somebody else has issued. Without the authority's key they are never renewed, and no others can be issued.
+     * Creates a keyring from externally issued certificates. Without the CA key, they are never renewed and no others
+     * can be issued.
      *
-     * @param authority the certificate to trust, for clients and for client certificates
-     * @param serving what the API server shows; its chain is complete without the authority
+     * @param authority the CA for the serving certificate and for client certificates
+     * @param serving the serving certificate, whose chain need not include the CA
      * @param administrator the client certificate of a member of {@code system:masters}
      */
     public Keyring(X509Certificate authority, Credential serving, Credential administrator) {
@@ -61,13 +63,13 @@ public final class Keyring {
     }
 
     /**
-     * The keyring kept in a directory as PEM files, made at the first start and used again ever after.
+     * Opens the keyring stored as PEM files in a directory, creating it on first use.
      *
-     * <p>Certificates near their end are renewed with the same keys, so old kubeconfigs go on working until their own
-     * certificate ends. So are those that are valid only later, because the clock was ahead when they were made. A serving certificate that lacks
-     * one of the hosts is made anew.
+     * <p>Certificates that are about to expire are renewed with the same keys, so old kubeconfigs work until their own
+     * certificate expires. Certificates that are not yet valid, because the clock was ahead when they were issued, are
+     * renewed too. A serving certificate that lacks one of the hosts is reissued.
      *
-     * @throws PkiException when files are missing, damaged, do not belong together, or cannot be written
+     * @throws PkiException if files are missing, corrupt or mismatched, or cannot be written
      */
     public static Keyring in(Path directory, HostNames hosts, Clock clock) {
         Keyring keyring = open(directory, hosts, clock);
@@ -75,7 +77,10 @@ public final class Keyring {
         return keyring;
     }
 
-    /** The same keyring, sooner: what a new directory lacks for the administrator is made when it is {@linkplain #administrator first asked for}. */
+    /**
+     * Opens the keyring like {@code in}, but faster: a new administrator certificate is issued only {@linkplain
+     * #administrator on first use}.
+     */
     public static Keyring open(Path directory, HostNames hosts, Clock clock) {
         KeyringFiles files = new KeyringFiles(directory, clock);
         return new Keyring(
@@ -87,7 +92,7 @@ public final class Keyring {
                 files::changed);
     }
 
-    /** A new keyring that is kept nowhere. */
+    /** Creates a keyring that is not persisted. */
     public static Keyring inMemory(HostNames hosts, Clock clock) {
         KeyringInMemory kept = new KeyringInMemory(hosts, clock);
         return new Keyring(
@@ -98,17 +103,17 @@ public final class Keyring {
         return new FrontProxy(() -> Authority.create(FrontProxy.AUTHORITY_NAME, clock.instant()), clock);
     }
 
-    /** The certificate to trust, for clients and for client certificates. */
+    /** Returns the CA for the serving certificate and for client certificates. */
     public X509Certificate authority() {
         return held.authority();
     }
 
-    /** What the API server shows; its chain is complete without the authority. */
+    /** Returns the serving certificate, whose chain does not include the CA. */
     public Credential serving() {
         return held.serving();
     }
 
-    /** The same with the authority in its chain, for those who know only its hash. */
+    /** Returns the serving certificate with the CA in its chain, for clients that pin the CA's hash. */
     public Credential servingWithAuthority() {
         return held.shown;
     }
@@ -118,12 +123,15 @@ public final class Keyring {
         return held.administrator();
     }
 
-    /** A new client certificate, which is kept nowhere. It lasts as long as any, so whoever uses it asks for another one at each renewal. */
+    /**
+     * Issues a client certificate that is not persisted. It has the usual lifetime, so request a new one after each
+     * renewal.
+     */
     public Credential client(String user, List<String> groups) {
         return held.issuer().client(Authority.newKeyPair(), user, groups, clock.instant());
     }
 
-    /** The authority's signature, for certificates that others ask for. */
+    /** Returns the signer for certificate signing requests. */
     public Signer signer() {
         return new Signer(() -> held.issuer());
     }
@@ -133,18 +141,17 @@ public final class Keyring {
         return accountKeys;
     }
 
-    /** With what the API server speaks to extension API servers. */
+    /** Returns the front proxy certificates for extension API servers. */
     public FrontProxy frontProxy() {
         return frontProxy;
     }
 
     /**
-     * Renews what is near its end, or not valid yet, as at an opening, and takes over what somebody else has renewed in the directory. It costs
-     * little when there is nothing to do, so it can be asked often: also a clock that is set right while the certificates are in use can make
-     * it necessary.
+     * Renews certificates that are about to expire or not yet valid, and reloads those that were renewed externally. It
+     * is cheap if there is nothing to do, so call it often: a clock correction can also make it necessary.
      *
-     * @return whether anything is new
-     * @throws PkiException when files cannot be read or written; then everything is as before
+     * @return whether anything changed
+     * @throws PkiException if files cannot be read or written, in which case nothing has changed
      */
     public synchronized boolean renew() {
         if (!held.isDue(clock) && !changed.getAsBoolean()) {
@@ -155,12 +162,12 @@ public final class Keyring {
         return true;
     }
 
-    /** Calls this after each renewal. */
+    /** Registers a listener that is called after each renewal. */
     public void whenRenewed(Runnable told) {
         this.told.add(told);
     }
 
-    /** Certificates that belong together. */
+    /** A consistent set of certificates. */
     static final class Held {
 
         private final X509Certificate authority;

@@ -19,10 +19,11 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * A keyring as files: {@code ca}, {@code apiserver} and {@code admin}, each a {@code .crt} and a {@code .key}.
+ * Stores a keyring as files: {@code ca}, {@code apiserver} and {@code admin}, each with a {@code .crt} and a {@code
+ * .key}.
  *
- * <p>A new directory appears whole, by a rename; afterwards each change replaces one file. So a crash at any moment leaves
- * a directory that opens.
+ * <p>A new directory is created atomically by a rename, and each later change replaces one file, so a crash always
+ * leaves a usable directory.
  */
 final class KeyringFiles {
 
@@ -40,10 +41,10 @@ final class KeyringFiles {
     private final Path directory;
     private final Clock clock;
 
-    /** Certificates that were found to be valid only later. */
+    /** Certificates that were found to be not yet valid. */
     private final List<String> ahead = new ArrayList<>();
 
-    /** When the certificates were written that are in use. */
+    /** The modification times of the loaded certificates. */
     private volatile List<FileTime> written = List.of();
 
     KeyringFiles(Path directory, Clock clock) {
@@ -57,7 +58,7 @@ final class KeyringFiles {
         return opened;
     }
 
-    /** Whether somebody has written other certificates since. */
+    /** Returns whether the certificates were modified externally. */
     boolean changed() {
         return !written.equals(written());
     }
@@ -74,7 +75,7 @@ final class KeyringFiles {
         return times;
     }
 
-    /** A new certificate for the same key and the same owner; the authority's own too. */
+    /** Reissues a certificate, including the CA's, for the same key and subject. */
     Credential renew(String name) {
         Credential renewed = renewed(name);
         write(file(name, ".crt"), renewed.certificatePem());
@@ -150,7 +151,7 @@ final class KeyringFiles {
         return new Keyring.Held(authority, serving, () -> administrator);
     }
 
-    /** A key that is not RSA is one that some client libraries cannot read: another takes its place, and the old one stays valid. */
+    /** Replaces a non-RSA key, which some client libraries cannot read. The old certificate stays valid. */
     private Credential loadAdministrator(Authority authority) {
         Function<KeyPair, Credential> issue = keys -> authority.administrator(keys, clock.instant());
         Credential found = loadOrIssue(
@@ -160,7 +161,7 @@ final class KeyringFiles {
                 : issueAnew(ADMINISTRATOR, Authority.newRsaKeyPair(), issue);
     }
 
-    /** Made when it is not there, as in directories of earlier releases. */
+    /** Created if it is missing, as in directories from earlier releases. */
     Authority frontProxy() {
         if (has(FRONT_PROXY)) {
             return loadAuthority(FRONT_PROXY);
@@ -199,7 +200,7 @@ final class KeyringFiles {
             Predicate<Credential> good,
             Function<KeyPair, Credential> issue) {
         if (!has(name)) {
-            // Only this pair is gone: nothing is lost by making it again.
+            // Only this pair is missing, so it is safe to reissue.
             return issueAnew(name, newKeys.get(), issue);
         }
         Credential found = readPair(name);
@@ -218,7 +219,7 @@ final class KeyringFiles {
         return renewed;
     }
 
-    /** The certificate goes first and comes last, so a crash leaves no wrong pair. */
+    /** The certificate is deleted first and written last, so that a crash never leaves a mismatched pair. */
     private Credential issueAnew(String name, KeyPair keys, Function<KeyPair, Credential> issue) {
         delete(file(name, ".crt"));
         Credential made = issue.apply(keys);
@@ -232,7 +233,9 @@ final class KeyringFiles {
         }
     }
 
-    /** Who has a copy of a certificate that is only valid later is refused without a word, so that is worth a warning. */
+    /**
+     * Warns about certificates that were not yet valid, because clients with a copy are rejected without explanation.
+     */
     private void tellOfClock() {
         if (!ahead.isEmpty()) {
             LOG.log(

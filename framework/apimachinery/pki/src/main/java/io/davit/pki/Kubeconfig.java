@@ -10,13 +10,14 @@ import java.util.Base64;
 import java.util.List;
 
 /**
- * What kubectl needs to reach one server as one user, with everything embedded.
+ * A self-contained kubeconfig for one server and one user.
  *
- * @param server the API server's address
- * @param authority the certificate to trust
- * @param user who to be
- * @param namespace where to look unless told otherwise
- * @see <a href="https://kubernetes.io/docs/concepts/configuration/organize-cluster-access-kubeconfig/">kubeconfig files</a>
+ * @param server the API server's URL
+ * @param authority the CA certificate
+ * @param user the client certificate
+ * @param namespace the default namespace
+ * @see <a href="https://kubernetes.io/docs/concepts/configuration/organize-cluster-access-kubeconfig/">kubeconfig
+ *     files</a>
  */
 public record Kubeconfig(URI server, X509Certificate authority, Credential user, String namespace) {
 
@@ -59,7 +60,7 @@ public record Kubeconfig(URI server, X509Certificate authority, Credential user,
                         namespace);
     }
 
-    /** What the user is called in the file. */
+    /** Returns the name of the user entry. */
     private String entry() {
         String name = user.owner();
         return NAME + "-" + (name.equals(Keyring.ADMINISTRATOR) ? "admin" : name.replaceAll("[^A-Za-z0-9._@-]", "-"));
@@ -92,7 +93,9 @@ public record Kubeconfig(URI server, X509Certificate authority, Credential user,
         return "export KUBECONFIG=" + (plain ? path : "'" + path.replace("'", "'\\''") + "'");
     }
 
-    /** Whether each entry is called as ours are; also true after kubectl has rewritten the file, and for an empty one. */
+    /**
+     * Returns whether all entries have Davit's names. Also true for an empty file and after kubectl has rewritten it.
+     */
     private static boolean isOurs(String text, String user) {
         boolean ours = true;
         boolean kubeconfig = text.isBlank();

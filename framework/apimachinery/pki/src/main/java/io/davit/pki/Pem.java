@@ -32,7 +32,7 @@ public final class Pem {
     private static final String EC_KEY = "EC PRIVATE KEY";
     private static final String PUBLIC_KEY = "PUBLIC KEY";
 
-    /** Ours first. */
+    /** Davit's own algorithms come first. */
     private static final List<String> ALGORITHMS = List.of("EC", "RSA", "EdDSA");
 
     private Pem() {}

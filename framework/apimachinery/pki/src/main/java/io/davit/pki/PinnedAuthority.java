@@ -12,9 +12,10 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
- * Trust in servers of one authority, of which only the hash of its public key is known. So they have to show the authority's certificate, too.
+ * Trusts servers whose CA matches a pinned public key hash. They must include the CA certificate in their chain.
  *
- * @see <a href="https://kubernetes.io/docs/reference/setup-tools/kubeadm/kubeadm-join/">{@code --discovery-token-ca-cert-hash} of kubeadm join</a>
+ * @see <a href="https://kubernetes.io/docs/reference/setup-tools/kubeadm/kubeadm-join/">{@code
+ *     --discovery-token-ca-cert-hash} of kubeadm join</a>
  */
 public final class PinnedAuthority extends X509ExtendedTrustManager {
 
@@ -24,7 +25,7 @@ public final class PinnedAuthority extends X509ExtendedTrustManager {
         this.hash = hash;
     }
 
-    /** Of an authority's public key, as kubeadm writes it: {@code sha256:} and lower-case hexadecimal. */
+    /** Returns the hash of a CA's public key in kubeadm's format: {@code sha256:} and lowercase hexadecimal. */
     public static String hash(X509Certificate authority) {
         try {
             byte[] digest = MessageDigest.getInstance("SHA-256")
@@ -35,7 +36,9 @@ public final class PinnedAuthority extends X509ExtendedTrustManager {
         }
     }
 
-    /** The usual checks against the authority that is meant: signature, time, purpose and host. */
+    /**
+     * Returns a standard trust manager for the pinned CA, which checks signature, validity, key usage and host name.
+     */
     private X509ExtendedTrustManager authority(X509Certificate[] chain) throws CertificateException {
         List<X509Certificate> meant = Stream.of(chain)
                 .skip(1)

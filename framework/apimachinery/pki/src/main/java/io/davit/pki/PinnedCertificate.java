@@ -10,7 +10,7 @@ import java.util.HexFormat;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
-/** Trust in one certificate, known by its fingerprint, whoever signed it and whatever host it names. */
+/** Trusts one certificate by its fingerprint, regardless of its issuer and host names. */
 public final class PinnedCertificate extends X509ExtendedTrustManager {
 
     private final String fingerprint;

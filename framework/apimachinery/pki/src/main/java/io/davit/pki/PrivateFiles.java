@@ -20,7 +20,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Files that only their owner may read, replaced whole or not at all. */
+/** Writes files atomically, readable only by their owner. */
 final class PrivateFiles {
 
     private static final boolean POSIX =
@@ -28,7 +28,7 @@ final class PrivateFiles {
 
     private PrivateFiles() {}
 
-    /** Readable to nobody else from its first moment, on disk before it takes the old one's place. */
+    /** Replaces a file with one that is private from its creation and synced before the rename. */
     static void replace(Path file, String text) throws IOException {
         Path prepared = file.resolveSibling(file.getFileName() + ".new");
         Files.deleteIfExists(prepared);
@@ -78,7 +78,7 @@ final class PrivateFiles {
         }
     }
 
-    /** What went wrong, in words rather than exception names. */
+    /** Describes an I/O error without exception class names. */
     static String describe(IOException e) {
         return switch (e) {
             case AccessDeniedException denied -> "permission denied on " + denied.getFile();

@@ -12,15 +12,15 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * What a server shows, with an authority of its own that clients trust because they are told to.
+ * A serving certificate with its own CA, which is distributed to clients as a CA bundle.
  *
- * <p>Clients hear of a new authority some time after it is made, and not all at once. It is renewed in steps for that reason: clients are first told to
- * trust the new authority beside the old one, the server shows a certificate of it later, and the old one is forgotten last. So they trust at any time
- * whatever any replica of the server shows.
+ * <p>A new CA reaches clients with varying delays, so it is rotated in steps: it is added to the bundle, the server
+ * later switches to a certificate from it, and finally the old CA is removed. Clients therefore always trust every
+ * replica.
  *
- * @param authorities whom clients have to trust, the newest first
- * @param authorityKey with which the newest signs
- * @param serving what the server shows
+ * @param authorities the CA bundle, newest first
+ * @param authorityKey the key of the newest CA
+ * @param serving the serving certificate
  */
 public record ServerIdentity(List<X509Certificate> authorities, PrivateKey authorityKey, Credential serving) {
 
@@ -45,15 +45,16 @@ public record ServerIdentity(List<X509Certificate> authorities, PrivateKey autho
                 authority.server(Authority.newKeyPair(), name, hosts, clock.instant()));
     }
 
-    /** No two authorities have the same name, so that every client finds the right one. */
+    /** Each CA has a unique name, so that clients select the right one. */
     private static Authority newAuthority(String name, Clock clock) {
         return Authority.create(name + "@" + clock.instant().getEpochSecond(), clock.instant());
     }
 
     /**
-     * The next step of a renewal, or the same if nothing is due. Ask again after each step, and now and then.
+     * Returns the next step of a rotation, or the same identity if none is due. Call it after each step and
+     * periodically.
      *
-     * @param overlap after which every client and every replica has heard of a step
+     * @param overlap the time within which a step reaches every client and replica
      */
     public ServerIdentity renewed(HostNames hosts, Duration overlap, Clock clock) {
         X509Certificate newest = authorities.getFirst();
@@ -113,9 +114,9 @@ public record ServerIdentity(List<X509Certificate> authorities, PrivateKey autho
     }
 
     /**
-     * Reads what {@link #toPem} has written.
+     * Parses the output of {@link #toPem}.
      *
-     * @throws PkiException when something is missing, damaged, or does not belong together
+     * @throws PkiException if an entry is missing, corrupt or mismatched
      */
     public static ServerIdentity fromPem(Map<String, String> texts) {
         try {

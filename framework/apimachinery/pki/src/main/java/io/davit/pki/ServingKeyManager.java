@@ -9,13 +9,19 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
 
-/** Shows a server's certificate of the moment at each handshake, so that a renewed one needs no restart and ends no connection. */
+/**
+ * Presents the current serving certificate at each handshake, so that a renewal needs no restart and closes no
+ * connection.
+ */
 public final class ServingKeyManager extends X509ExtendedKeyManager {
 
     private final Supplier<Credential> serving;
     private volatile Shown shown;
 
-    /** A handshake asks for the chain and the key one after the other: both have to be of the same credential, also when it changes in between. */
+    /**
+     * A handshake fetches the chain and the key separately, and both must come from the same credential even if it
+     * changes in between.
+     */
     private record Shown(long number, Credential now, Credential before) {
 
         String alias() {
@@ -27,7 +33,9 @@ public final class ServingKeyManager extends X509ExtendedKeyManager {
         }
     }
 
-    /** @param serving what to show now */
+    /**
+     * @param serving supplies the current serving certificate
+     */
     public ServingKeyManager(Supplier<Credential> serving) {
         this.serving = serving;
         Credential first = serving.get();

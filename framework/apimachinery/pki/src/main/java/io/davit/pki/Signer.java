@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.function.Supplier;
 
-/** Signs certificate requests with the current authority. */
+/** Signs certificate signing requests with the current CA. */
 public final class Signer {
 
     private final Supplier<Authority> authority;
@@ -16,10 +16,11 @@ public final class Signer {
     }
 
     /**
-     * A certificate with the subject, the names and the key of the request. It can sign no others, and ends with the authority's at the latest.
+     * Issues a non-CA certificate with the request's subject, alternative names and key. It expires no later than the
+     * CA.
      *
-     * @param usages as the API of Kubernetes names them, such as {@code client auth}
-     * @param life how long it is good
+     * @param usages Kubernetes key usage names, such as {@code client auth}
+     * @param life the requested lifetime
      */
     public X509Certificate sign(SigningRequest request, Collection<String> usages, Duration life, Instant now) {
         return authority.get().sign(request, Usages.of(usages), now, now.plus(life));

@@ -82,12 +82,12 @@ public final class SigningRequest {
         }
     }
 
-    /** Which Kubernetes takes for the user's name; empty when there is none. */
+    /** Returns the common name, which Kubernetes uses as the user name, or an empty string. */
     public String commonName() {
         return values(BCStyle.CN).reduce("", (first, last) -> last);
     }
 
-    /** Which Kubernetes takes for groups. */
+    /** Returns the organizations, which Kubernetes uses as groups. */
     public List<String> organizations() {
         return values(BCStyle.O).toList();
     }
@@ -107,7 +107,7 @@ public final class SigningRequest {
         return key;
     }
 
-    /** What a certificate can carry over from it; empty when there is nothing. */
+    /** Returns the subject alternative names that can be copied to a certificate. */
     GeneralName[] alternativeNames() {
         return names.toArray(GeneralName[]::new);
     }

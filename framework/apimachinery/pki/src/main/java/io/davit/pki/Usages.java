@@ -44,7 +44,7 @@ record Usages(int bits, List<KeyPurposeId> purposes) {
             entry("microsoft sgc", KeyPurposeId.id_kp_msSGC),
             entry("netscape sgc", KeyPurposeId.id_kp_nsSGC));
 
-    /** From the words of the API of Kubernetes. */
+    /** Parses Kubernetes key usage names. */
     static Usages of(Collection<String> words) {
         int bits = 0;
         List<KeyPurposeId> purposes = new ArrayList<>();

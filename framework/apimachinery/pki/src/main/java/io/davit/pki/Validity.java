@@ -9,13 +9,13 @@ import java.time.Instant;
 enum Validity {
     GOOD,
 
-    /** Valid, and not for long. */
+    /** Valid, but about to expire. */
     ENDING,
 
-    /** Only valid later: the clock was ahead when it was made. */
+    /** Not yet valid, because the clock was ahead when it was issued. */
     FUTURE;
 
-    /** An authority is renewed early enough that what it issues can always hold for its full year. */
+    /** A CA is renewed early enough that the certificates it issues always get their full year. */
     private static final Duration RENEW_AUTHORITY = Authority.CREDENTIAL_LIFE.multipliedBy(2);
 
     private static final Duration RENEW_CREDENTIAL = Duration.ofDays(60);

@@ -7,10 +7,10 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A policy binding: selects the requests and the parameters for a policy.
+ * A policy binding, which selects the requests and parameters for a policy.
  *
- * @param params null when it gives none
- * @param actions what follows from a validation that fails: {@code Deny}, {@code Warn}, {@code Audit}
+ * @param params null if it has no {@code paramRef}
+ * @param actions the {@code validationActions}: {@code Deny}, {@code Warn}, {@code Audit}
  */
 public record Binding(
         String name,

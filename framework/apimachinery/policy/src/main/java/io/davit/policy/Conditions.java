@@ -14,13 +14,13 @@ import org.jspecify.annotations.Nullable;
  */
 public sealed interface Conditions {
 
-    /** All hold, or there are none. */
+    /** All conditions are true, or there are none. */
     record Hold() implements Conditions {}
 
-    /** One does not: the policy has nothing to say. */
+    /** A condition is false, so the policy is skipped. */
     record DoNotHold() implements Conditions {}
 
-    /** None is false, but some have no value. */
+    /** No condition is false, but some failed to evaluate. */
     record Fail(String why) implements Conditions {}
 
     static Conditions of(

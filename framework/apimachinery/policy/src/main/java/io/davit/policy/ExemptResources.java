@@ -3,7 +3,10 @@ package io.davit.policy;
 import io.davit.model.GroupResource;
 import java.util.Set;
 
-/** What policies never see, so that nobody can lock herself out: policies themselves, and questions about who may do what. */
+/**
+ * The resources that are exempt from policies to prevent lockouts: the policies themselves, and authentication and
+ * authorization reviews.
+ */
 public final class ExemptResources {
 
     private static final String GROUP = "admissionregistration.k8s.io";

@@ -13,9 +13,11 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The values of the names that the expressions of one invocation may use. Each is computed when an expression asks for it.
+ * Lazily resolves the CEL variables of one policy invocation.
  *
- * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/validating-admission-policy/#validation-expression">Validation expression</a>
+ * @see <a
+ *     href="https://kubernetes.io/docs/reference/access-authn-authz/validating-admission-policy/#validation-expression">Validation
+ *     expression</a>
  */
 final class ExpressionNames implements Function<String, @Nullable Object> {
 
@@ -79,7 +81,7 @@ final class ExpressionNames implements Function<String, @Nullable Object> {
         return shownNamespace;
     }
 
-    /** A request without options has the null there. */
+    /** Exposes absent request options as null. */
     private static Fields withNulls(ObjectNode request) {
         return name -> {
             JsonNode field = request.get(name);

@@ -7,6 +7,6 @@ sealed interface ExpressionResult {
 
     record Is(Value value) implements ExpressionResult {}
 
-    /** It has no value, for this reason, which names the expression. */
+    /** The expression failed. The message names it. */
     record Failed(String why) implements ExpressionResult {}
 }

@@ -16,11 +16,11 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * The combined results of all validating policies for one request.
  *
- * @param refusals why it is refused; empty when it may pass
- * @param warnings for the client
- * @param audited what does not hold, of bindings with the action {@code Audit}
- * @param annotations for the audit event
- * @param evaluated the names of the policies that the request was for
+ * @param refusals the denials; empty if the request is admitted
+ * @param warnings the warnings for the client
+ * @param audited the failed validations of bindings with the {@code Audit} action
+ * @param annotations the audit annotations
+ * @param evaluated the names of the policies that matched
  */
 public record Findings(
         List<Refusal> refusals,
@@ -30,9 +30,9 @@ public record Findings(
         List<String> evaluated) {
 
     /**
-     * A reason to refuse the request.
+     * A reason to deny the request.
      *
-     * @param binding empty when the policy itself is wrong
+     * @param binding empty if the policy itself is misconfigured
      */
     public record Refusal(String policy, String binding, String why, Reason reason) {
 
@@ -42,7 +42,7 @@ public record Findings(
         }
     }
 
-    /** Something that does not hold, though the request may pass. */
+    /** A failed validation that does not deny the request. */
     public record Warning(String policy, String binding, String why) {
 
         public String message() {
@@ -53,12 +53,12 @@ public record Findings(
 
     public record Annotation(String key, String value) {}
 
-    /** The key of the annotations that tell what was {@link #audited}. */
+    /** The audit annotation key for {@link #audited} failures. */
     public static final String FAILURE = "validation.policy.admission.k8s.io/validation_failure";
 
     private static final int LONGEST_ANNOTATION = 10 * 1024;
 
-    /** Lets policies judge a request, and does what their bindings want done about what does not hold. */
+    /** Evaluates the policies for a request, and applies their bindings' actions to the failures. */
     public static Findings of(List<BoundPolicy<ValidatingPolicy>> policies, PolicyRequest request, ParamSource params) {
         Findings findings = new Findings(
                 new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());

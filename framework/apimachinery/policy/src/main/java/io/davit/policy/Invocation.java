@@ -14,10 +14,10 @@ public sealed interface Invocation<P extends Policy> {
     P policy();
 
     /**
-     * The policy is to be followed.
+     * An invocation that can be evaluated.
      *
-     * @param as the version in which it wants to see the objects
-     * @param param null where there is none
+     * @param as the version to which objects are converted
+     * @param param null if there is none
      */
     record Ready<P extends Policy>(
             P policy,
@@ -26,9 +26,9 @@ public sealed interface Invocation<P extends Policy> {
             @Nullable ObjectNode param) implements Invocation<P> {
 
         /**
-         * Whether the policy's match conditions hold.
+         * Evaluates the policy's match conditions.
          *
-         * @param request they see no namespace, and know the request's own resource
+         * @param request the request, which conditions see under its own resource and without a namespace object
          */
         public Conditions conditions(PolicyRequest request) {
             if (policy.conditions().isEmpty()) {
@@ -39,17 +39,17 @@ public sealed interface Invocation<P extends Policy> {
             return Conditions.of(policy.conditions(), policy.variables(), names);
         }
 
-        /** What the policy's own expressions may use, beside its variables. */
+        /** Returns the CEL variables other than the policy's own {@code variables}. */
         Function<String, @Nullable Object> names(PolicyRequest request) {
             return new ExpressionNames(request, as, as.resource(), request.namespaceObject(), param);
         }
     }
 
     /**
-     * The policy or the binding is wrong.
+     * The policy or binding is misconfigured.
      *
-     * @param binding null when it is the policy
-     * @param why what has to be set right
+     * @param binding null if the error is in the policy
+     * @param why the error
      */
     record Impossible<P extends Policy>(P policy, @Nullable Binding binding, String why) implements Invocation<P> {}
 
@@ -98,7 +98,7 @@ public sealed interface Invocation<P extends Policy> {
         }
     }
 
-    /** Null among them for none. */
+    /** Returns the parameter objects, where a null element means no parameter. */
     private static List<@Nullable ObjectNode> params(
             ParamSource.@Nullable Objects objects, Binding binding, PolicyRequest request)
             throws MisconfiguredPolicyException {

@@ -8,14 +8,15 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The {@code matchConstraints} of a policy or {@code matchResources} of a binding: which requests they apply to.
+ * The {@code matchConstraints} of a policy or the {@code matchResources} of a binding.
  *
- * @param rules one of them must cover the request; none is needed where there are none
- * @param excluded none of them may
- * @param equivalent whether a rule for one version of a resource is also for its others
- * @param namespaces selects the request's namespace; what is in no namespace is always selected
- * @param objects selects the object by its labels, before or after the write
- * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/validating-admission-policy/">Validating Admission Policy</a>
+ * @param rules one must match the request, unless there are none
+ * @param excluded none may match the request
+ * @param equivalent whether the {@code matchPolicy} is {@code Equivalent}
+ * @param namespaces the namespace selector; cluster-scoped objects always match
+ * @param objects the object selector, matched against the old or the new object
+ * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/validating-admission-policy/">Validating
+ *     Admission Policy</a>
  */
 public record MatchConstraints(
         List<Rule> rules, List<Rule> excluded, boolean equivalent, LabelSelector namespaces, LabelSelector objects) {
@@ -33,7 +34,7 @@ public record MatchConstraints(
                 LabelSelector.of(match.get("objectSelector")));
     }
 
-    /** How the request is covered; null when it is not. */
+    /** Returns the version under which the request matches, or null if it does not. */
     public @Nullable MatchedVersion match(PolicyRequest request) {
         if (!selectsObject(request) || find(excluded, request) != null) {
             return null;

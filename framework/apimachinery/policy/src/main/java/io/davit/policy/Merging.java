@@ -7,15 +7,17 @@ import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What becomes of an object when an apply configuration is merged into it, as server-side apply merges, but without owners.
+ * Merges an apply configuration into an object as server-side apply does, but without field ownership.
  *
- * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/mutating-admission-policy/#patch-type-applyconfiguration">Apply configuration</a>
+ * @see <a
+ *     href="https://kubernetes.io/docs/reference/access-authn-authz/mutating-admission-policy/#patch-type-applyconfiguration">Apply
+ *     configuration</a>
  */
 public final class Merging {
 
     private Merging() {}
 
-    /** The object is left alone; the configuration is taken over. */
+    /** Returns the merged object. The input object is not modified, but the configuration may be. */
     public static ObjectNode merge(Type type, GroupVersionKind kind, ObjectNode object, ObjectNode configuration)
             throws MutationException {
         String apiVersion = kind.apiVersion();

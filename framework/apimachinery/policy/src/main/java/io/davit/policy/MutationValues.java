@@ -8,7 +8,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** What the expressions of mutations make of a request. */
+/** Evaluates the expressions of mutations. */
 public final class MutationValues {
 
     private MutationValues() {}

@@ -26,9 +26,9 @@ public record ParamReference(
     }
 
     /**
-     * Where the parameters are; empty for those in no namespace.
+     * Returns the namespace of the parameters, or an empty string for a cluster-scoped kind.
      *
-     * @param namespaced whether their kind is
+     * @param namespaced whether their kind is namespaced
      * @param request the namespace of the request
      */
     public String in(boolean namespaced, String request) throws MisconfiguredPolicyException {
@@ -44,7 +44,7 @@ public record ParamReference(
         return namespaced ? where : "";
     }
 
-    /** What has been found, if that is enough. */
+    /** Applies the {@code parameterNotFoundAction} to the objects found. */
     public <T> List<T> checked(List<T> found) throws MisconfiguredPolicyException {
         if (found.isEmpty() && needed) {
             throw new MisconfiguredPolicyException(

@@ -3,7 +3,7 @@ package io.davit.policy;
 import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Where the parameters of policies are. */
+/** Looks up the parameter objects of policies. */
 public interface ParamSource {
 
     /**

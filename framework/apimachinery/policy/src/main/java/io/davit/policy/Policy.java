@@ -15,7 +15,7 @@ public sealed interface Policy permits ValidatingPolicy, MutatingPolicy {
     @Nullable
     ParamKind params();
 
-    /** Whether a request passes when the policy fails at judging it. */
+    /** Returns whether the {@code failurePolicy} is {@code Ignore}. */
     boolean ignoresFailures();
 
     /** By name, in the order in which they were declared. */

@@ -9,9 +9,9 @@ public sealed interface PolicyExpression {
     record Compiled(String text, Program program) implements PolicyExpression {}
 
     /**
-     * It does not compile, or gives a value of the wrong type.
+     * The expression does not compile or has the wrong result type.
      *
-     * @param internal whether it is well-formed but can never be evaluated, which counts as a failure of the server
+     * @param internal whether it is well-formed but cannot be instantiated, which counts as an internal error
      */
     record Refused(String why, boolean internal) implements PolicyExpression {}
 }

@@ -27,7 +27,7 @@ public final class PolicyExpressions {
     }
 
     /**
-     * Of a validating policy.
+     * Returns a compiler for a validating policy.
      *
      * @param params whether it takes parameters
      * @param composes whether it has variables
@@ -36,12 +36,12 @@ public final class PolicyExpressions {
         return new PolicyExpressions(false, params, composes);
     }
 
-    /** Of a mutating policy. */
+    /** Returns a compiler for a mutating policy. */
     public static PolicyExpressions mutating(boolean params) {
         return new PolicyExpressions(true, params, true);
     }
 
-    /** Of a webhook's match conditions. */
+    /** Returns a compiler for a webhook's match conditions. */
     public static PolicyExpressions ofWebhook() {
         return new PolicyExpressions(false, false, false);
     }

@@ -6,7 +6,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
-/** An admission request as policies see it. Methods may compute their answer at the first call; callers must not modify the returned trees. */
+/**
+ * An admission request as policies see it. Methods may compute their results lazily, and callers must not modify the
+ * returned trees.
+ */
 public interface PolicyRequest {
 
     /** {@code CREATE}, {@code UPDATE}, {@code DELETE} or {@code CONNECT}. */
@@ -24,28 +27,28 @@ public interface PolicyRequest {
     /** Empty for a name that is generated, and when a collection is deleted. */
     String name();
 
-    /** Empty for what is in no namespace; a Namespace is in itself. */
+    /** Returns the namespace: empty for a cluster-scoped object, and its own name for a Namespace. */
     String namespace();
 
-    /** Whether the labels of a namespace count. */
+    /** Returns whether namespace selectors apply. */
     boolean hasNamespace();
 
     /**
-     * The labels of the namespace of the request; a namespace that is written counts as it will be.
+     * Returns the labels of the request's namespace. For a write to a Namespace, these are its new labels.
      *
      * @throws io.davit.model.error.ApiException {@code NotFound}
      */
     Map<String, String> namespaceLabels();
 
-    /** The namespace that expressions see; null for what is in none, and for a namespace itself. */
+    /** Returns {@code namespaceObject}, which is null for cluster-scoped objects, including Namespaces. */
     @Nullable
     ObjectNode namespaceObject();
 
-    /** Of the new object; null when there is none. */
+    /** Returns the labels of the new object, or null if there is none. */
     @Nullable
     Map<String, String> labels();
 
-    /** Of the object before; null when there was none. */
+    /** Returns the labels of the old object, or null if there is none. */
     @Nullable
     Map<String, String> oldLabels();
 
@@ -62,9 +65,9 @@ public interface PolicyRequest {
 
     boolean dryRun();
 
-    /** Who makes the request, as {@code request.userInfo}. */
+    /** Returns {@code request.userInfo}. */
     ObjectNode userInfo();
 
-    /** What expressions ask about that user. */
+    /** Returns the authorizer for the requesting user. */
     Authorizer authorizer();
 }

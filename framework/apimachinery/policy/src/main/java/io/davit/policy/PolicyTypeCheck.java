@@ -25,16 +25,16 @@ public final class PolicyTypeCheck {
 
     private static final FieldPath VALIDATIONS = FieldPath.of("spec").child("validations");
 
-    /** One expression's faults, of all kinds. */
+    /** The type errors of one expression across all kinds. */
     public record Warning(String fieldRef, String warning) {}
 
     private final JsonNode spec;
     private final List<Kind> kinds;
 
     /**
-     * A kind that a policy may meet.
+     * A kind that a policy matches.
      *
-     * @param type what is known of its objects
+     * @param type the CEL type of its objects
      */
     public record TypedKind(GroupVersionKind kind, Type type) {}
 
@@ -50,7 +50,7 @@ public final class PolicyTypeCheck {
                 .toList();
     }
 
-    /** In the order of the validations, a message after what it is the message of. */
+    /** Returns the warnings in the order of the validations, each followed by that of its message expression. */
     public List<Warning> warnings() {
         List<Warning> warnings = new ArrayList<>();
         int index = 0;

@@ -92,12 +92,12 @@ public final class PolicyTypes {
 
     private PolicyTypes() {}
 
-    /** These names and {@code variables}, which are now these. */
+    /** Returns the declarations with {@code variables} set to the given types. */
     static Declarations with(Declarations names, Map<String, Type> variables) {
         return names.with("variables", Type.object("kubernetes.variables", variables));
     }
 
-    /** What is neither a scalar nor made of scalars loses its type as a variable. */
+    /** A variable that is not a scalar or a container of scalars has a dynamic type. */
     static Type ofVariable(Type type) {
         return switch (type.kind()) {
             case BOOL, BYTES, DOUBLE, DURATION, INT, NULL, STRING, TIMESTAMP, UINT -> type;

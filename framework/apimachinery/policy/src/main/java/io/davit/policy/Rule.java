@@ -31,7 +31,7 @@ public record Rule(
                 texts(rule.path("resourceNames")));
     }
 
-    /** Whether it is about this resource, whatever the object's name. */
+    /** Returns whether the rule matches this operation and resource, regardless of the object's name. */
     boolean covers(String operation, GroupVersionResource resource, String subresource, String namespace) {
         return has(operations, operation)
                 && has(groups, resource.group())
@@ -49,7 +49,7 @@ public record Rule(
         return false;
     }
 
-    /** Whether it is about some of the creations of a resource's objects. */
+    /** Returns whether the rule can match the creation of a resource's objects. */
     public boolean coversCreating(GroupVersionResource resource, boolean namespaced) {
         return covers("CREATE", resource, "", namespaced ? "any" : "");
     }

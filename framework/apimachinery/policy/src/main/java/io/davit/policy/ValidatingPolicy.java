@@ -26,11 +26,11 @@ public record ValidatingPolicy(
         implements Policy {
 
     /**
-     * Something that must hold.
+     * A validation.
      *
-     * @param text the expression as it was written
-     * @param message what to say when it does not; may be empty
-     * @param messageExpression computes what to say; null where nothing does
+     * @param text the source of the expression
+     * @param message the failure message, which may be empty
+     * @param messageExpression computes the failure message; may be null
      */
     record Validation(
             PolicyExpression expression,
@@ -39,7 +39,7 @@ public record ValidatingPolicy(
             @Nullable PolicyExpression messageExpression,
             Reason reason) {}
 
-    /** Something that is written into the audit event. */
+    /** An audit annotation. */
     record Annotation(String key, PolicyExpression value) {}
 
     public static ValidatingPolicy of(ObjectNode object) {

@@ -90,10 +90,10 @@ final class ValidationRun {
     }
 
     /**
-     * Computes the messages of all validations, as upstream does: what the messages cost counts also when all is well.
+     * Evaluates all message expressions, as Kubernetes does, so their cost counts even if every validation passes.
      *
-     * @param messages gets a text for each validation, an empty one where there is none
-     * @return why it was given up; empty when it was not
+     * @param messages receives one string per validation, which is empty if it has no message
+     * @return the reason for aborting, or an empty string
      */
     private String messages(List<String> messages, Budget budget) {
         Evaluator evaluator = new Evaluator(names, policy.variables(), budget);

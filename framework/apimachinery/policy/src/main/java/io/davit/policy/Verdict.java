@@ -6,24 +6,24 @@ import java.util.List;
 /**
  * The result of a validating policy for one request and one parameter object.
  *
- * @param denials what does not hold
- * @param annotations for the audit event
- * @param failures audit annotations that could not be computed: they refuse the request, whatever the binding's actions
+ * @param denials the failed validations
+ * @param annotations the audit annotations
+ * @param failures audit annotations that failed to evaluate, which deny the request regardless of the binding's actions
  */
 record Verdict(List<Denial> denials, List<Annotation> annotations, List<String> failures) {
 
     static final Verdict NOTHING = new Verdict(List.of(), List.of(), List.of());
 
     /**
-     * A validation that does not hold, or has no value.
+     * A validation that is false or failed to evaluate.
      *
-     * @param index the place of the validation in its policy
+     * @param index its index in the policy
      */
     record Denial(int index, String message, Reason reason) {}
 
     record Annotation(String key, String value) {}
 
-    /** The policy as a whole cannot say anything. */
+    /** Returns the result of a policy that could not be evaluated. */
     static Verdict failed(String why) {
         return new Verdict(List.of(new Denial(0, why, Reason.INVALID)), List.of(), List.of());
     }

@@ -9,10 +9,11 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The requests that an admission webhook is asked about.
+ * Matches requests against an admission webhook's rules and selectors.
  *
  * @param conditions its match conditions
- * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/extensible-admission-controllers/#webhook-configuration">Webhook
+ * @see <a
+ *     href="https://kubernetes.io/docs/reference/access-authn-authz/extensible-admission-controllers/#webhook-configuration">Webhook
  *     configuration</a>
  */
 public record WebhookMatch(MatchConstraints constraint, List<PolicyExpression> conditions) {
@@ -34,7 +35,7 @@ public record WebhookMatch(MatchConstraints constraint, List<PolicyExpression> c
         return new WebhookMatch(MatchConstraints.of(constraint), List.copyOf(conditions));
     }
 
-    /** The version in which the webhook wants to see the request; null when it is not asked. */
+    /** Returns the version in which the webhook receives the request, or null if it does not match. */
     public @Nullable MatchedVersion of(PolicyRequest request) {
         return constraint.rules().isEmpty() ? null : constraint.match(request);
     }

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Amounts of resources by name, such as what containers request or are limited to, in the order of their names. */
+/** A {@code ResourceList}: quantities by resource name, sorted by name. */
 public final class Amounts {
 
     private static final List<String> OF_WHOLE_PODS = List.of("cpu", "memory", "hugepages-");
@@ -45,7 +45,7 @@ public final class Amounts {
         return of(Map.of(resource, amount));
     }
 
-    /** So much of each of these. */
+    /** Returns the same amount for each of the resources. */
     public static Amounts ofEach(List<String> resources, long amount) {
         Amounts amounts = new Amounts();
         resources.forEach(resource -> amounts.byResource.put(resource, Quantity.of(amount)));
@@ -53,8 +53,8 @@ public final class Amounts {
     }
 
     /**
-     * What a pod needs as a whole: its containers and sidecars run together, its other init containers run before, one at a time, each
-     * beside the sidecars begun before it. Amounts given for the pod itself come first.
+     * Returns a pod's effective requests or limits. Containers and sidecars are summed, and each other init container
+     * counts together with the sidecars started before it. Pod-level resources take precedence.
      *
      * @param field {@code requests} or {@code limits}
      */
@@ -126,7 +126,7 @@ public final class Amounts {
         return growth;
     }
 
-    /** The part that these names have. */
+    /** Returns the amounts of the given resources only. */
     public Amounts only(Set<String> resources) {
         return filtered((resource, amount) -> resources.contains(resource));
     }
@@ -135,7 +135,7 @@ public final class Amounts {
         return filtered((resource, amount) -> !amount.isZero());
     }
 
-    /** The resources of which there is less than nothing. */
+    /** Returns the resources with negative amounts. */
     public Set<String> negative() {
         return filtered((resource, amount) -> amount.signum() < 0).names();
     }

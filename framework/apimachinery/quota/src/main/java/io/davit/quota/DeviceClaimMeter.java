@@ -20,7 +20,7 @@ final class DeviceClaimMeter implements Meter {
         return resource.equals(COUNT) || resource.endsWith(BY_CLASS);
     }
 
-    /** Of alternatives, each class is charged the most that one of them asks for. */
+    /** For alternative subrequests, each device class is charged the maximum that any of them requests. */
     @Override
     public Amounts usage(ObjectNode claim) {
         Amounts usage = Amounts.ofEach(List.of(COUNT), 1);

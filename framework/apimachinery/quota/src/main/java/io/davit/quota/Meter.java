@@ -5,10 +5,10 @@ import java.util.Set;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Measures how much of a quota objects of one kind use. */
+/** Computes the quota usage of objects of one kind, like a Kubernetes quota evaluator. */
 public interface Meter {
 
-    /** The meter of a resource: what has none of its own is counted. */
+    /** Returns the meter for a resource, which by default counts objects. */
     static Meter of(GroupResource resource) {
         Meter special = Meters.SPECIAL.get(resource);
         return special == null ? new CountMeter(resource) : special;
@@ -23,17 +23,20 @@ public interface Meter {
     /** Whether objects of this kind use a resource that a quota names. */
     boolean counts(String resource);
 
-    /** Whether an object is what a scope, a requirement with scopeName, operator and values, wants. */
+    /** Returns whether an object matches a scope requirement with scopeName, operator and values. */
     default boolean inScope(JsonNode scope, ObjectNode object) {
         return false;
     }
 
-    /** What an object must state, since a quota counts it, and does not: {@code cpu for: a,b; memory for: a}, or nothing. */
+    /**
+     * Returns the requests and limits that a quota requires but the object omits, such as {@code cpu for: a,b; memory
+     * for: a}, or an empty string.
+     */
     default String missing(Set<String> counted, ObjectNode object) {
         return "";
     }
 
-    /** What an object uses. */
+    /** Returns an object's usage. */
     Amounts usage(ObjectNode object);
 
     /** Whether every object uses the same, so that its metadata are enough to count it. */

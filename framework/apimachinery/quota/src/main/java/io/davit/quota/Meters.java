@@ -7,7 +7,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** Meters for kinds of which a quota limits more than the number of objects. */
 final class Meters {
 
-    /** Measures nothing: what is never stored, and events. */
+    /** A no-op meter for Events and for resources that are never stored. */
     private static final Meter NONE = new Meter() {
         @Override
         public boolean counts(String resource) {

@@ -48,7 +48,7 @@ final class PodMeter implements Meter {
                 .orElse(resource);
     }
 
-    /** Whether a resource is none of Kubernetes' own. */
+    /** Returns whether this is an extended resource. */
     private static boolean isExtended(String resource) {
         return resource.contains("/") && !resource.contains("kubernetes.io/");
     }

@@ -11,21 +11,21 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The limits and the usage of a ResourceQuota.
+ * The limits and usage of a ResourceQuota.
  *
- * @param hard what it limits
- * @param used how much of it is used
- * @param scopes what an object must be for the quota to count it, as requirements of a scope selector
+ * @param hard the limits
+ * @param used the current usage
+ * @param scopes the scope selector requirements that an object must match
  */
 public record Quota(String name, Amounts hard, Amounts used, List<JsonNode> scopes) {
 
-    /** The quota as its status has it, which is what admission goes by. */
+    /** Reads the quota from its status, which admission enforces. */
     public static Quota of(ObjectNode quota) {
         JsonNode status = quota.path("status");
         return read(quota, status.path("hard"), Amounts.of(status.path("used")));
     }
 
-    /** The quota as its spec wants it, with nothing used yet. */
+    /** Reads the quota from its spec, with zero usage. */
     public static Quota wanted(ObjectNode quota) {
         return read(quota, quota.path("spec").path("hard"), Amounts.none());
     }
@@ -40,7 +40,7 @@ public record Quota(String name, Amounts hard, Amounts used, List<JsonNode> scop
         return new Quota(Meta.of(quota).name(), Amounts.of(hard), used, scopes);
     }
 
-    /** Whether it counts anything of this object. */
+    /** Returns whether the quota applies to this object. */
     public boolean concerns(Meter meter, ObjectNode object) {
         return !counted(meter).isEmpty() && scopes.stream().allMatch(scope -> meter.inScope(scope, object));
     }
@@ -50,7 +50,7 @@ public record Quota(String name, Amounts hard, Amounts used, List<JsonNode> scop
         return hard.names().stream().filter(meter::counts).collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** The resources of which there would be too much. */
+    /** Returns the resources whose limits the additional usage would exceed. */
     public Set<String> exceededBy(Amounts delta) {
         Amounts after = used.plus(delta);
         return delta.names().stream()

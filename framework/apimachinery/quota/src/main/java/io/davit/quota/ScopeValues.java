@@ -13,7 +13,7 @@ record ScopeValues(String operator, Set<String> values) {
         return new ScopeValues(scope.path("operator").asString(""), values);
     }
 
-    /** Whether one of an object's names is wanted, or having none is. */
+    /** Returns whether the requirement matches an object's names, or their absence. */
     boolean match(Set<String> names) {
         return switch (operator) {
             case "Exists" -> !names.isEmpty();

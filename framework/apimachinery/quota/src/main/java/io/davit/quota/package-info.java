@@ -1,4 +1,4 @@
-/** What objects use of what ResourceQuotas limit. */
+/** Usage calculation for ResourceQuotas. */
 @NullMarked
 package io.davit.quota;
 

@@ -2,23 +2,23 @@ package io.davit.rbac;
 
 import io.davit.model.GroupResource;
 
-/** What somebody wants to do. */
+/** The attributes of a request to authorize. */
 public sealed interface Action {
 
     /** Such as {@code get}, {@code list} or {@code create}; of a path the HTTP method in lower case. */
     String verb();
 
-    /** Something else with the same. */
+    /** Returns a copy with another verb. */
     Action withVerb(String other);
 
     /**
-     * Something with a resource. What it is not about is empty.
+     * A resource request. Attributes that do not apply are empty.
      *
-     * @param namespace empty for a cluster-scoped resource, and for all namespaces at once
-     * @param name empty for a whole collection, and for an object whose name is not known yet
-     * @param version the API version that the request speaks; roles don't tell versions apart
-     * @param fieldSelector what a list, a watch or the deletion of a collection is limited to, as the request says it
-     * @param labelSelector the same by labels
+     * @param namespace empty for a cluster-scoped resource and for all namespaces
+     * @param name empty for a collection, and for an object whose name is not known yet
+     * @param version the request's API version, which RBAC ignores
+     * @param fieldSelector the raw field selector of a list, watch or deletecollection request
+     * @param labelSelector the raw label selector of such a request
      */
     record OnResource(
             String verb,
@@ -47,13 +47,13 @@ public sealed interface Action {
             return new GroupResource(group, resource);
         }
 
-        /** As rules name it: {@code pods}, or {@code pods/log}. */
+        /** Returns the resource as written in rules, such as {@code pods} or {@code pods/log}. */
         String inRules() {
             return subresource.isEmpty() ? resource : resource + "/" + subresource;
         }
     }
 
-    /** A request for a path that is no resource, such as {@code /healthz}. */
+    /** A non-resource request, such as for {@code /healthz}. */
     record OnPath(String verb, String path) implements Action {
 
         @Override

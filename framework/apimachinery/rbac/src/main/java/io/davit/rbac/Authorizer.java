@@ -3,7 +3,7 @@ package io.davit.rbac;
 import io.davit.model.error.ApiException;
 
 /**
- * Answers the one question of authorization: may this user do this? Requests, admission, policies and reviews all ask it here.
+ * Decides whether a user may perform an action. Used for requests, admission, policies and access reviews.
  *
  * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/authorization/">Authorization</a>
  */
@@ -12,14 +12,14 @@ public interface Authorizer {
     Decision decide(User user, Action action);
 
     /**
-     * All that the user may do.
+     * Returns all of a user's permissions.
      *
-     * @param namespace where, beside what she may do everywhere; empty for nowhere else
+     * @param namespace the namespace to include in addition to cluster-wide permissions, or empty for none
      */
     Rights rights(User user, String namespace);
 
     /**
-     * Refuses what the user may not do.
+     * Checks that the user may perform the action.
      *
      * @throws ApiException {@code Forbidden}
      */

@@ -7,10 +7,11 @@ import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Gives a role to subjects: in its namespace, or, as a ClusterRoleBinding with an empty namespace, everywhere.
+ * A RoleBinding or, with an empty namespace, a ClusterRoleBinding.
  *
- * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/rbac/#rolebinding-and-clusterrolebinding">RoleBinding and
- *     ClusterRoleBinding</a>
+ * @see <a
+ *     href="https://kubernetes.io/docs/reference/access-authn-authz/rbac/#rolebinding-and-clusterrolebinding">RoleBinding
+ *     and ClusterRoleBinding</a>
  */
 public record Binding(String namespace, String name, RoleRef role, List<Subject> subjects) {
 

@@ -1,16 +1,18 @@
 package io.davit.rbac;
 
-/** The answer to whether somebody may do something. */
+/** An authorization decision. */
 public sealed interface Decision {
 
-    /** Why, for people; empty when there is nothing to say. */
+    /** Returns the human-readable reason, which may be empty. */
     String reason();
 
     default boolean allowed() {
         return this instanceof Allow;
     }
 
-    /** @param by what allows it; its text is made when somebody asks for it */
+    /**
+     * @param by the grant that allows the action, whose string form is computed lazily
+     */
     record Allow(Object by) implements Decision {
 
         @Override
@@ -19,7 +21,9 @@ public sealed interface Decision {
         }
     }
 
-    /** @param failure what went wrong meanwhile: without it the answer might be another; empty when nothing did */
+    /**
+     * @param failure an error that may have affected the decision, or empty
+     */
     record Deny(String reason, String failure) implements Decision {
 
         public Deny(String reason) {

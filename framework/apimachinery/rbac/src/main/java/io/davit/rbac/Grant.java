@@ -1,6 +1,6 @@
 package io.davit.rbac;
 
-/** What one subject gets by one binding. */
+/** The grant of a role to one subject by one binding. */
 final class Grant {
 
     private final Binding binding;

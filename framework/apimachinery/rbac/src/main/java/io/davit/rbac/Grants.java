@@ -10,15 +10,15 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The bindings of one namespace, or those that hold everywhere, by who gets something from them. Whoever looks up a user meets only what
- * concerns her, however many bindings there are.
+ * The bindings of one namespace, or the cluster-wide ones, indexed by subject so that lookups do not depend on the
+ * number of bindings.
  */
 final class Grants {
 
     private final Map<String, List<Grant>> ofUsers = new ConcurrentHashMap<>();
     private final Map<String, List<Grant>> ofGroups = new ConcurrentHashMap<>();
 
-    /** The first grant to the user, or to a group of hers, that is wanted; null when there is none. */
+    /** Returns the first matching grant to the user or one of the user's groups, or null. */
     @Nullable
     Grant find(User user, Predicate<Grant> wanted) {
         Grant found = find(ofUsers.get(user.name()), wanted);
@@ -44,7 +44,7 @@ final class Grants {
         return null;
     }
 
-    /** Puts a binding in the place of its former state: whoever has the role before and after has it all the time. */
+    /** Replaces a binding such that subjects in both versions never lose the role. */
     void replace(@Nullable Binding before, @Nullable Binding now) {
         Set<Holder> holders = new HashSet<>();
         if (now != null) {
@@ -75,7 +75,7 @@ final class Grants {
         });
     }
 
-    /** Under which name a subject makes requests. */
+    /** The user or group name of a subject. */
     private record Holder(boolean group, String name) {
 
         static Holder of(Subject subject) {

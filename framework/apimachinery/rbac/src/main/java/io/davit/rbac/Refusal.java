@@ -4,14 +4,14 @@ import io.davit.model.GroupResource;
 import io.davit.model.error.ApiException;
 import io.davit.model.json.Json;
 
-/** The words in which a user is told that she may not do something. They are kube-apiserver's: people search for them. */
+/** Builds Forbidden errors with kube-apiserver's messages, which users search for. */
 public final class Refusal {
 
     private static final GroupResource NONE = new GroupResource("", "");
 
     private Refusal() {}
 
-    /** A 403; a 500 where somebody who might allow it could not be asked. */
+    /** Returns a 403, or a 500 if an authorizer that might have allowed the request failed. */
     public static ApiException of(User user, Action action, Decision.Deny denied) {
         if (!denied.failure().isEmpty()) {
             return ApiException.internal(denied.failure());
@@ -37,7 +37,7 @@ public final class Refusal {
                         : " in the namespace " + Json.quote(on.namespace()));
     }
 
-    /** Names and paths are the client's words, and a browser may show the answer. */
+    /** Escapes client-supplied names and paths, because a browser may display the response. */
     private static String harmless(String text) {
         return text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;");
     }

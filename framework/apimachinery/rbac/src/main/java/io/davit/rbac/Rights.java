@@ -10,15 +10,18 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * All that a user may do in a namespace.
+ * A user's permissions in a namespace.
  *
- * @param rules from her roles there and everywhere
- * @param complete false when others may allow her more, who don't say what
- * @param problem why something may be missing, such as a role that is bound to her but does not exist; empty when nothing is
+ * @param rules the rules of the user's roles, both namespaced and cluster-wide
+ * @param complete false if another authorizer that cannot list rules may allow more
+ * @param problem a resolution error, such as a bound role that does not exist, or empty
  */
 public record Rights(List<Rule> rules, boolean complete, String problem) {
 
-    /** More combinations of verbs, groups, resources and names no role needs; looking at each would take too long. */
+    /**
+     * The limit on combinations of verbs, groups, resources and names. No role needs more, and checking them would take
+     * too long.
+     */
     private static final int MOST_PARTS = 20_000;
 
     public Rights {
@@ -29,16 +32,17 @@ public record Rights(List<Rule> rules, boolean complete, String problem) {
         this(rules, true, problem);
     }
 
-    /** Whether a rule gives nothing beyond these rights. */
+    /** Returns whether these permissions cover the rule. */
     public boolean include(Rule rule) {
         return missing(List.of(rule)).isEmpty();
     }
 
     /**
-     * Why the user may not hand on rights: she has not got all of them herself.
+     * Checks for privilege escalation: a user may grant only permissions that the user holds.
      *
-     * @return empty when she has
-     * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/rbac/#privilege-escalation-prevention-and-bootstrapping">Privilege
+     * @return the denial message, or an empty string if the user holds them all
+     * @see <a
+     *     href="https://kubernetes.io/docs/reference/access-authn-authz/rbac/#privilege-escalation-prevention-and-bootstrapping">Privilege
      *     escalation prevention</a>
      */
     public String refusalToGrant(User user, List<Rule> wanted) {
@@ -51,7 +55,7 @@ public record Rights(List<Rule> rules, boolean complete, String problem) {
                         + (problem.isEmpty() ? "" : "; resolution errors: [" + problem + "]");
     }
 
-    /** The smallest rules that are missing, one verb beside the other, in the order of their texts. */
+    /** Returns the missing rules, broken down per resource with their verbs combined, and sorted. */
     private Set<String> missing(List<Rule> wanted) {
         List<Rule> inParts = wanted.stream().filter(this::isMissing).toList();
         if (inParts.stream().mapToDouble(Rights::parts).sum() > MOST_PARTS) {
@@ -84,7 +88,7 @@ public record Rights(List<Rule> rules, boolean complete, String problem) {
         return rules.stream().noneMatch(rule -> rule.covers(wanted));
     }
 
-    /** The single resources that a rule is about, each with one name at most, without verbs. */
+    /** Breaks a rule down into single resources, each with at most one name and no verbs. */
     private static List<Rule> resources(Rule rule) {
         List<Rule> parts = new ArrayList<>();
         for (String group : rule.groups()) {

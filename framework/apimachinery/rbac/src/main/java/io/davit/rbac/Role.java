@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The rules of a role, found by the resource that they are about: a role may have hundreds, and few concern one request. */
+/** The rules of a role, indexed by resource, because a role may have hundreds and few apply to a request. */
 final class Role {
 
     private final List<Rule> rules;

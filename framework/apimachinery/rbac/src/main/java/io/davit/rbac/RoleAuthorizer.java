@@ -9,19 +9,19 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides from roles and the bindings that give them to users. Members of {@code system:masters} may do everything.
+ * The RBAC authorizer. Members of {@code system:masters} are always allowed.
  *
- * <p>It is told of roles and bindings one by one, in any order, and decides meanwhile by what it knows. A decision looks at the bindings
- * of the user and her groups only, and in their roles at the rules about the resource only.
+ * <p>Roles and bindings are added incrementally in any order, and decisions use the current state. A decision reads
+ * only the bindings of the user and the user's groups, and only the rules for the requested resource.
  *
  * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/rbac/">Using RBAC Authorization</a>
  */
 public final class RoleAuthorizer implements Authorizer {
 
-    /** The group that no rule restrains. */
+    /** The superuser group, which bypasses RBAC. */
     public static final String ADMINISTRATORS = "system:masters";
 
-    /** What members of that group are told. */
+    /** The decision for members of the superuser group. */
     public static final Decision WITHOUT_A_RULE = new Decision.Allow("");
 
     private static final String EVERYWHERE = "";
@@ -30,7 +30,7 @@ public final class RoleAuthorizer implements Authorizer {
     private final Map<String, Map<String, Binding>> bindings = new ConcurrentHashMap<>();
     private final Map<String, Grants> grants = new ConcurrentHashMap<>();
 
-    /** There is such a role now, or it has these rules now. */
+    /** Adds or updates a role. */
     public void role(RoleRef role, List<Rule> rules) {
         roles.put(role, new Role(rules));
     }
@@ -39,7 +39,7 @@ public final class RoleAuthorizer implements Authorizer {
         roles.remove(role);
     }
 
-    /** There is such a binding now, or it looks like this now. */
+    /** Adds or updates a binding. */
     public synchronized void binding(Binding binding) {
         replace(binding.namespace(), binding.name(), binding);
     }
@@ -75,7 +75,7 @@ public final class RoleAuthorizer implements Authorizer {
         return new Decision.Deny(problem.isEmpty() ? "" : "RBAC: " + problem);
     }
 
-    /** Whether a role allows this, whoever has it. */
+    /** Returns whether a role allows the action, regardless of its bindings. */
     public boolean allows(RoleRef role, Action action) {
         Role found = roles.get(role);
         return found != null && found.allows(action);
@@ -122,7 +122,7 @@ public final class RoleAuthorizer implements Authorizer {
         return bound;
     }
 
-    /** Tells which of the roles do not exist. */
+    /** Returns an error message that lists the roles which do not exist. */
     private String problem(Set<RoleRef> bound) {
         List<String> missing = bound.stream()
                 .filter(each -> !roles.containsKey(each))

@@ -7,11 +7,12 @@ import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
 /**
- * One rule of a role: verbs, and either resources or paths that they are allowed on.
+ * A {@code PolicyRule}: verbs that are allowed on either resources or non-resource URLs.
  *
- * @param names the only objects that it is about; all when there are none
- * @param paths {@code nonResourceURLs}, a star at the end standing for all that follows
- * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/rbac/#role-and-clusterrole">Role and ClusterRole</a>
+ * @param names the {@code resourceNames}, or empty for all objects
+ * @param paths the {@code nonResourceURLs}, which may end in a wildcard
+ * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/rbac/#role-and-clusterrole">Role and
+ *     ClusterRole</a>
  */
 public record Rule(
         List<String> verbs, List<String> groups, List<String> resources, List<String> names, List<String> paths) {
@@ -74,7 +75,7 @@ public record Rule(
         return has(verbs, action.verb()) && coversPath(action.path());
     }
 
-    /** Whether whoever has this rule has all that the other gives. */
+    /** Returns whether this rule allows everything that the other one does. */
     public boolean covers(Rule other) {
         return hasAll(verbs, other.verbs)
                 && hasAll(groups, other.groups)
@@ -105,7 +106,7 @@ public record Rule(
         return some.contains(ALL) || some.containsAll(others);
     }
 
-    /** As refusals show it. */
+    /** Formats the rule for error messages. */
     @Override
     public String toString() {
         List<String> parts = new ArrayList<>();

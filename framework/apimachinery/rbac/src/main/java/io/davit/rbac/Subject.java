@@ -3,7 +3,7 @@ package io.davit.rbac;
 import io.davit.model.json.Json;
 import tools.jackson.databind.JsonNode;
 
-/** Who gets a role by a binding. */
+/** A subject of a binding. */
 public sealed interface Subject {
 
     record Person(String name) implements Subject {
@@ -24,7 +24,7 @@ public sealed interface Subject {
 
     record ServiceAccount(String namespace, String name) implements Subject {
 
-        /** As whom it makes requests. */
+        /** Returns the subject's user name. */
         String user() {
             return "system:serviceaccount:" + namespace + ":" + name;
         }
@@ -35,7 +35,9 @@ public sealed interface Subject {
         }
     }
 
-    /** @param home the binding's namespace, in which a service account is when nothing else is said */
+    /**
+     * @param home the binding's namespace, which is the default for a service account
+     */
     static Subject of(JsonNode subject, String home) {
         String name = subject.path("name").asString("");
         return switch (subject.path("kind").asString("")) {

@@ -2,10 +2,10 @@ package io.davit.rbac;
 
 import java.util.List;
 
-/** Somebody who wants to do something: a person, a service account, a part of the cluster. */
+/** The identity that makes a request: a person, a service account or a cluster component. */
 public interface User {
 
-    /** What a node's name follows in its user name. */
+    /** The prefix of a node's user name. */
     String NODE = "system:node:";
 
     /** The group that all nodes are in. */
@@ -15,7 +15,7 @@ public interface User {
 
     List<String> groups();
 
-    /** The name of the node that makes the request; empty for everybody else. */
+    /** Returns the name of the requesting node, or an empty string for other users. */
     default String node() {
         return name().startsWith(NODE) && groups().contains(NODES) ? name().substring(NODE.length()) : "";
     }

@@ -1,4 +1,4 @@
-/** Who may do what: decisions from roles and their bindings. */
+/** RBAC authorization. */
 @NullMarked
 package io.davit.rbac;
 

@@ -61,8 +61,8 @@ public final class Correlation {
     }
 
     /**
-     * Whether the value is the old one. Lists that are maps may differ in their order; what nothing belongs to counts as changed, but a
-     * list of any other kind is compared as a whole.
+     * Returns whether the value equals the old one. Map lists may differ in order, other lists are compared as a whole,
+     * and an uncorrelated value counts as changed.
      */
     public boolean isUnchanged() {
         Boolean known = unchanged;

@@ -7,12 +7,14 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Fills a custom object with the defaults of its schema, in place and idempotently.
+ * Applies a schema's defaults to a custom resource, in place and idempotently.
  *
- * <p>A null counts as a value only where the schema is nullable: elsewhere it takes the default, or goes where there is none. Nulls in
- * lists without a default stay, and are refused later.
+ * <p>A null in a non-nullable field is replaced by the default, or removed if there is none. Nulls in lists without a
+ * default are kept, and rejected later.
  *
- * @see <a href="https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definitions/#defaulting-and-nullable">Defaulting and nullable</a>
+ * @see <a
+ *     href="https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definitions/#defaulting-and-nullable">Defaulting
+ *     and nullable</a>
  */
 public final class Defaulter {
 

@@ -21,7 +21,7 @@ final class EmbeddedResources {
 
     private final List<String> dropped = new ArrayList<>();
 
-    /** Gives the metadata of embedded objects its form; wrong types are a bad request. */
+    /** Coerces the metadata of embedded objects. Wrong types are a bad request. */
     void coerce(ObjectNode object, Schema schema) {
         try {
             below(object, schema, FieldPath.root(), this::coerce);
@@ -114,7 +114,7 @@ final class EmbeddedResources {
         }
     }
 
-    /** Something that stands where another type is needed. */
+    /** Thrown for a value of the wrong type. */
     private static final class Malformed extends RuntimeException {
 
         private static final long serialVersionUID = 1L;

@@ -17,10 +17,11 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * The formats of strings that are checked. Hyphens in their names don't count. Of numbers only {@code int32}, {@code int64},
- * {@code float} and {@code double} are known; any other format is a note to people.
+ * Validates string formats, ignoring hyphens in their names. The known numeric formats are {@code int32}, {@code
+ * int64}, {@code float} and {@code double}. Unknown formats are not validated.
  *
- * @see <a href="https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definitions/#validation">Formats</a>
+ * @see <a
+ *     href="https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definitions/#validation">Formats</a>
  */
 public final class Formats {
 
@@ -92,7 +93,7 @@ public final class Formats {
         return NUMBERS.contains(format) || known(format);
     }
 
-    /** Whether a format means anything for values of a type; without a type, for strings. */
+    /** Returns whether a format applies to values of a type, which defaults to string. */
     public static boolean supported(String format, String type) {
         return switch (type) {
             case "", "string" -> known(format) && !NUMBERS.contains(format);
@@ -102,7 +103,7 @@ public final class Formats {
         };
     }
 
-    /** Whether a string is of a format; any string is of a format that means nothing. */
+    /** Returns whether a string matches a format. An unknown format matches any string. */
     public static boolean matches(String format, String value) {
         Predicate<String> check = CHECKS.get(normal(format));
         return check == null || check.test(value);
@@ -201,7 +202,7 @@ public final class Formats {
         }
     }
 
-    /** Small letters will do, and nobody looks at what follows a second {@code t}. */
+    /** Lowercase is accepted, and anything after a second {@code t} is ignored. */
     private static boolean dateTime(String text) {
         String[] parts = text.toLowerCase(Locale.ROOT).split("t", -1);
         if (parts.length < 2 || !date(parts[0])) {

@@ -62,7 +62,7 @@ final class ListRules {
         }
     }
 
-    /** The key fields of an element as an object; an element that is no object is its own key. */
+    /** Returns an element's key fields as an object. A non-object element is its own key. */
     private static JsonNode keys(JsonNode element, List<String> names) {
         if (!element.isObject()) {
             return element;
@@ -78,8 +78,8 @@ final class ListRules {
     }
 
     /**
-     * A text that is equal for equal values, whatever the order of members. Since texts are ordered, sets of them stay fast even for values chosen to
-     * collide.
+     * Returns a canonical string for a value, independent of member order. Strings are comparable, so hash sets stay
+     * fast even with crafted collisions.
      */
     private static String key(JsonNode value) {
         return switch (value) {

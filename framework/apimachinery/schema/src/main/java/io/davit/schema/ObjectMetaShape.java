@@ -65,7 +65,7 @@ final class ObjectMetaShape {
 
     private ObjectMetaShape() {}
 
-    /** Drops what metadata has no field for, nulls and what is empty; tells of values of the wrong type. */
+    /** Drops unknown fields, nulls and empty values, and reports values of the wrong type. */
     static void conform(ObjectNode metadata, List<String> dropped, String path, Consumer<String> wrongType) {
         map(metadata, FIELDS, "ObjectMeta", dropped, path, wrongType);
         metadata.removeIf(ObjectMetaShape::isNothing);
@@ -141,7 +141,7 @@ final class ObjectMetaShape {
         map.remove(gone);
     }
 
-    /** Of lists and maps of texts, the first element that is none. */
+    /** Returns the first non-string element of a string list or map. */
     private static JsonNode misfit(JsonNode value, Shape shape) {
         boolean elements = shape == Shape.TEXTS ? value.isArray() : shape == Shape.TEXT_MAP && value.isObject();
         return elements

@@ -18,7 +18,7 @@ public final class OldElements {
         this.keys = keys;
     }
 
-    /** None where the list is no map, or there was no list. */
+    /** Returns an empty index if the list is not a map list or had no old value. */
     public static OldElements of(@Nullable JsonNode old, Schema list) {
         boolean map = list.listType() == ListType.MAP && !list.listMapKeys().isEmpty();
         OldElements all = new OldElements(map ? list.listMapKeys() : List.of());

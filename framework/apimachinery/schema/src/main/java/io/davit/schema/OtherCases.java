@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.TreeSet;
 
 /**
- * Letters in the other case, written out where a pattern ignores case: the library that matches patterns knows the cases of letters as
- * they were in 2010, up to Deseret, Kubernetes as they are in Unicode 15.
+ * Expands case-insensitive patterns with explicit case variants, because the regex library has the case tables of 2010,
+ * up to Deseret, while Kubernetes uses Unicode 15.
  */
 final class OtherCases {
 
-    /** Letters that are one when case is ignored, beside pairs. */
+    /** Case-folding groups with more than two letters. */
     private static final List<String> MORE_THAN_PAIRS =
             List.of("ßẞ", "Ввᲀ", "Ддᲁ", "Ооᲂ", "Ссᲃ", "Ттᲄᲅ", "Ъъᲆ", "Ѣѣᲇ", "Ꙋꙋᲈ");
 

@@ -13,7 +13,7 @@ public final class PatternLimits {
     private static final int MOST_REPETITIONS = 1000;
     private static final int DEEPEST = 1000;
 
-    /** How many steps a compiled pattern may have, roughly. */
+    /** The approximate maximum number of instructions in a compiled pattern. */
     private static final long LARGEST = 300_000;
 
     private final String pattern;

@@ -12,12 +12,14 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Drops from a custom object what its schema doesn't name, in place.
+ * Prunes unknown fields from a custom resource, in place.
  *
- * <p>Where unknown fields are preserved, known ones are still pruned inside. The apiVersion, kind and metadata of the object are left
- * alone; those of embedded resources are kept, and their metadata is cut down to what metadata may hold.
+ * <p>Where unknown fields are preserved, known fields are still pruned recursively. The object's apiVersion, kind and
+ * metadata are not touched. Those of embedded resources are kept, with unknown metadata fields removed.
  *
- * @see <a href="https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definitions/#field-pruning">Field pruning</a>
+ * @see <a
+ *     href="https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definitions/#field-pruning">Field
+ *     pruning</a>
  */
 public final class Pruner {
 
@@ -28,8 +30,8 @@ public final class Pruner {
     private Pruner() {}
 
     /**
-     * Prunes an object and names what went, such as {@code spec.list[0].x}, in alphabetical order. An embedded resource whose
-     * apiVersion, kind or metadata have the wrong type is an {@link ApiException} with code 400.
+     * Prunes an object and returns the sorted paths of the removed fields, such as {@code spec.list[0].x}. An embedded
+     * resource whose apiVersion, kind or metadata has the wrong type causes an {@link ApiException} with code 400.
      */
     public static List<String> prune(ObjectNode object, Schema schema) {
         EmbeddedResources embedded = new EmbeddedResources();
@@ -40,7 +42,7 @@ public final class Pruner {
         return new ArrayList<>(pruner.pruned);
     }
 
-    /** Prunes a value that is no object of its own, such as a default. */
+    /** Prunes a value that is not a resource, such as a default. */
     static List<String> pruneValue(JsonNode value, Schema schema) {
         Pruner pruner = new Pruner();
         pruner.value(value, schema, "", false);

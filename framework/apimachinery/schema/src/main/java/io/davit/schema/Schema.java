@@ -13,13 +13,15 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What an object or a field of it may be. Immutable once built.
+ * An immutable structural schema of an object or field.
  *
- * <p>A schema that refers to a named definition (built-in kinds do, and may do so in circles) answers {@link #properties()},
- * {@link #items()}, {@link #type()} and the other structural questions as its definition does; default, description, list type, map
- * type and patch facts are its own where it has them, the definition's where not.
+ * <p>A schema may refer to a named definition, possibly cyclically, as those of built-in kinds do. It then delegates
+ * {@link #properties()}, {@link #items()}, {@link #type()} and the other structural properties to the definition. Its
+ * own default, description, list type, map type and patch settings override the definition's.
  *
- * @see <a href="https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definitions/#specifying-a-structural-schema">Structural schemas</a>
+ * @see <a
+ *     href="https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definitions/#specifying-a-structural-schema">Structural
+ *     schemas</a>
  */
 public final class Schema {
 
@@ -31,7 +33,7 @@ public final class Schema {
         this.definition = from.definition;
     }
 
-    /** The schema of a custom resource, as a CustomResourceDefinition carries it. What is malformed in it counts as absent. */
+    /** Reads the schema of a CustomResourceDefinition. Malformed parts are treated as absent. */
     public static Schema read(ObjectNode openApiV3Schema) {
         return SchemaReader.read(openApiV3Schema);
     }
@@ -87,7 +89,7 @@ public final class Schema {
                 : definition.get().enumeration();
     }
 
-    /** Whether a value is one of the enumeration; null is none, even where it stands in it. */
+    /** Returns whether a value is in the {@code enum}. Null never is, even if it is listed. */
     boolean enumerates(JsonNode value) {
         if (definition != null && from.enumeration.isEmpty()) {
             return definition.get().enumerates(value);
@@ -178,7 +180,7 @@ public final class Schema {
         return from.not;
     }
 
-    /** The JSON this schema was read from, with everything that is only for people and tools; empty for others. */
+    /** Returns the source JSON, including descriptions, or an empty object if the schema was not read from JSON. */
     public ObjectNode source() {
         return from.source;
     }
@@ -193,7 +195,7 @@ public final class Schema {
         return from.reference;
     }
 
-    /** Collects a schema; used once. */
+    /** A single-use builder. */
     public static final class Builder {
 
         private String type = "";
@@ -293,7 +295,7 @@ public final class Schema {
             return this;
         }
 
-        /** Says of a reference that its parts are owned, whatever the definition says ({@code x-kubernetes-map-type: granular}). */
+        /** Makes a reference granular regardless of its definition ({@code x-kubernetes-map-type: granular}). */
         public Builder granularMap(boolean value) {
             granularMap = value;
             return this;
@@ -365,7 +367,7 @@ public final class Schema {
             return this;
         }
 
-        /** The definition is asked for when the schema is first read, so definitions may refer to each other in circles. */
+        /** Sets a lazily resolved reference, so that definitions may be cyclic. */
         public Builder reference(String name, Supplier<Schema> target) {
             reference = name;
             definition = target;

@@ -35,15 +35,15 @@ public final class TextPattern {
     }
 
     /**
-     * The one way to compile a pattern that a user wrote. {@link PatternLimits} must have let it pass.
+     * Compiles a user-supplied pattern, which must have passed {@link PatternLimits}.
      *
-     * @throws PatternSyntaxException when it is none
+     * @throws PatternSyntaxException if it is invalid
      */
     public static Pattern compile(String text) {
         try {
             return Pattern.compile(OtherCases.writtenOut(UnicodeClasses.writtenOut(text)));
         } catch (PatternSyntaxException e) {
-            // told of the pattern as it was written
+            // report the error for the original pattern
             Pattern.compile(text);
             throw e;
         }
@@ -53,7 +53,7 @@ public final class TextPattern {
         return text;
     }
 
-    /** A pattern that can't be compiled is found nowhere. */
+    /** Returns whether the pattern matches anywhere in the value. An invalid pattern never matches. */
     public boolean foundIn(String value) {
         Pattern pattern = compiled;
         if (pattern == null) {

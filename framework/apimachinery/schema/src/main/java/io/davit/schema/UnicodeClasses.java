@@ -4,8 +4,8 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The classes of Unicode in patterns, such as {@code \p{So}}, written out as ranges: the library that matches patterns knows them as they
- * were in 2010, Kubernetes as they are in Unicode 15.
+ * Expands Unicode classes such as {@code \p{So}} into ranges, because the regex library has the tables of 2010, while
+ * Kubernetes uses Unicode 15.
  *
  * @see <a href="https://pkg.go.dev/regexp/syntax">The names, which are Go's</a>
  */
@@ -22,7 +22,7 @@ final class UnicodeClasses {
         this.pattern = pattern;
     }
 
-    /** The same pattern without names of classes; what is no name of one stays, for others to refuse. */
+    /** Returns the pattern with its classes expanded. Unknown class names are left for the compiler to reject. */
     static String writtenOut(String pattern) {
         return pattern.contains("\\p") || pattern.contains("\\P") ? new UnicodeClasses(pattern).write() : pattern;
     }

@@ -33,7 +33,10 @@ final class UnicodeTable {
                         + letters.substring(1).toLowerCase(Locale.ROOT);
     }
 
-    /** As they stand between brackets in a pattern; a caret before the name asks for all other characters. Empty for no such name. */
+    /**
+     * Returns the ranges in character class syntax, negated if the name starts with a caret, or an empty string for an
+     * unknown name.
+     */
     static String ranges(String name) {
         boolean others = name.startsWith("^");
         BitSet characters = characters(others ? name.substring(1) : name);

@@ -9,13 +9,16 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Checks custom objects against their schema and finds everything that is wrong at once: values, embedded resources, and duplicates in
- * sets and maps. Rules in CEL are not its business.
+ * Validates custom resources against their schema and reports all errors: values, embedded resources, and duplicates in
+ * sets and maps. CEL rules are evaluated elsewhere.
  *
- * <p>An update may leave what is wrong as it was: a value that {@linkplain Correlation is unchanged} is not complained about.
+ * <p>Updates are ratcheted: an invalid value that {@linkplain Correlation is unchanged} is not reported.
  *
- * @see <a href="https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definitions/#validation">Validation</a>
- * @see <a href="https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definitions/#validation-ratcheting">Validation ratcheting</a>
+ * @see <a
+ *     href="https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definitions/#validation">Validation</a>
+ * @see <a
+ *     href="https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definitions/#validation-ratcheting">Validation
+ *     ratcheting</a>
  */
 public final class Validator {
 
@@ -33,7 +36,9 @@ public final class Validator {
         return validateUpdate(object, old, Correlation.of(object, old, schema), schema);
     }
 
-    /** @param change the object beside the old one, of this schema */
+    /**
+     * @param change the correlation of the new and old objects
+     */
     public static List<Cause> validateUpdate(JsonNode object, JsonNode old, Correlation change, Schema schema) {
         FieldErrors errors = new FieldErrors();
         errors.addAll(ValueCheck.check(FieldPath.root(), object, change, schema));
@@ -42,7 +47,7 @@ public final class Validator {
         return errors.causes();
     }
 
-    /** What is checked of an update that changes the status alone. */
+    /** Validates an update of the status subresource. */
     public static List<Cause> validateStatusUpdate(JsonNode object, JsonNode old, Correlation change, Schema schema) {
         FieldErrors errors = new FieldErrors();
         JsonNode status = object.get("status");
@@ -63,7 +68,7 @@ public final class Validator {
     }
 
     /**
-     * What is wrong with a default: unknown fields, and what would be wrong with a value; {@code root} for a default of the whole
+     * Validates a default for unknown fields and invalid values. {@code root} is true for the default of the entire
      * object.
      */
     public static List<Cause> validateDefault(FieldPath at, JsonNode value, Schema schema, boolean root) {

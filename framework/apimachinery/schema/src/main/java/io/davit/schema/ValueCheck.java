@@ -22,22 +22,22 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Checks one value against a schema, in the order and the words of the API.
+ * Validates one value against a schema, with Kubernetes' messages and order.
  *
- * <p>Every check that a value undergoes is counted: of several alternatives that all fail, the one with most checks is told about.
+ * <p>Checks are counted, so that if all alternatives fail, the one with the most checks is reported.
  */
 final class ValueCheck {
 
-    /** How often a value may be checked against a schema: seconds of work. An object of common size needs thousands. */
+    /** The maximum number of value checks, which take seconds. A typical object needs thousands. */
     private static final long MOST_VALUES = 5_000_000;
 
-    /** Beyond it nothing is a whole number of any format; tells before digits are counted. */
+    /** No integer format holds a larger value. Checked first, to avoid counting digits. */
     private static final BigDecimal MOST_WHOLE =
             BigDecimal.valueOf(Long.MAX_VALUE).multiply(BigDecimal.TWO);
 
     private static final int MOST_CAUSES = 1_000;
 
-    /** Characters of the long enumerations that are told in full; later ones are cut. */
+    /** The total number of characters of long enums that are printed in full. Later ones are truncated. */
     private static final int MOST_TEXT = 4_000_000;
 
     private static final int LONG_TEXT = 10_000;
@@ -323,8 +323,8 @@ final class ValueCheck {
     }
 
     /**
-     * A bound that the type or format can't hold is refused with every value, and compared all the same: as a number with a fraction,
-     * whatever the value is.
+     * A bound outside the range of the type or format is an error for every value, and is still compared, as a
+     * floating-point number.
      */
     private void number(Outcome outcome, String name, JsonNode value, Schema schema) {
         requireFit(outcome, name, value.decimalValue(), schema, "Checked");
@@ -368,7 +368,7 @@ final class ValueCheck {
         }
     }
 
-    /** Whether the type and the format can hold a number without loss; says so when not. */
+    /** Returns whether the type and format can represent a number exactly, and reports an error if not. */
     private boolean requireFit(Outcome outcome, String name, BigDecimal number, Schema schema, String what) {
         boolean fits = fits(number, schema);
         if (!fits) {
@@ -492,7 +492,7 @@ final class ValueCheck {
                 "Unsupported value: " + shown + ": supported values: " + enumerationText(schema));
     }
 
-    /** A long enumeration is told of again and again until that has become too much to be read. */
+    /** Formats an enum for an error, truncating it once the total output is too long. */
     private String enumerationText(Schema schema) {
         String all = enumerations.computeIfAbsent(
                 schema,
@@ -532,7 +532,7 @@ final class ValueCheck {
         add(outcome, "FieldValueTooMany", name, "Too many: " + actual + ": must have at most " + max + items);
     }
 
-    /** Something about a value as a whole: its field is where the check began. */
+    /** Reports an error about the value as a whole, at the path where validation began. */
     private void composite(Outcome outcome, String words) {
         outcome.add(new Cause("FieldValueInvalid", "Invalid value: \"\": " + words, at.toString()));
     }

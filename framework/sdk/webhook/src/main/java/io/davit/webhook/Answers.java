@@ -18,7 +18,7 @@ import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Gives each question to whom it is for, and counts the answers. */
+/** Routes each request to its webhook and records metrics. */
 public final class Answers implements Function<Question, Reply> {
 
     private static final Logger LOG = LoggerFactory.getLogger(Answers.class);
@@ -62,7 +62,7 @@ public final class Answers implements Function<Question, Reply> {
         return new Answer(given.allowed() ? Verdict.ALLOWED : Verdict.REFUSED, given.body());
     }
 
-    /** Whatever goes wrong is the answer, too: then the {@code failurePolicy} decides. */
+    /** Returns an error response for any failure, so that the {@code failurePolicy} applies. */
     @Override
     public Reply apply(Question question) {
         Webhook webhook = all.get(question.path());

@@ -8,7 +8,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** Counts and times answers as controller-runtime does: {@code controller_runtime_webhook_latency_seconds} by webhook, and also by verdict. */
+/**
+ * Records webhook metrics as controller-runtime does: {@code controller_runtime_webhook_latency_seconds} by webhook,
+ * and also by verdict.
+ */
 final class WebhookMeters {
 
     private static final Duration[] BUCKETS = Stream.of(1, 2, 5, 10, 25, 50, 100, 250, 500, 1000, 2500, 10_000)
@@ -18,7 +21,7 @@ final class WebhookMeters {
     private final MeterRegistry registry;
     private final Map<String, Timer> known = new ConcurrentHashMap<>();
 
-    /** What became of a question. */
+    /** The outcome of a request. */
     enum Verdict {
         ALLOWED("allowed"),
         REFUSED("refused"),
@@ -36,7 +39,9 @@ final class WebhookMeters {
         this.registry = registry;
     }
 
-    /** @param webhook its name; {@code convert} for a conversion, {@code trial} for the trial at the start */
+    /**
+     * @param webhook its name, {@code convert} for a conversion, or {@code trial} for the connectivity check at startup
+     */
     void add(String webhook, Verdict verdict, long nanos) {
         known.computeIfAbsent(webhook + " " + verdict.word, any -> timer(webhook, verdict))
                 .record(nanos, TimeUnit.NANOSECONDS);

@@ -25,10 +25,10 @@ import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
 
 /**
- * The webhooks of an application, from the first answer to the last.
+ * Manages the lifecycle of an application's webhooks.
  *
- * <p>They answer first, then the API server is told of them. Until that has worked it is tried again, and the application runs on meanwhile. When the
- * application stops, the API server is told to ask no more before the last answer is given.
+ * <p>The server starts first, then the webhooks are registered. Registration is retried in the background until it
+ * succeeds. On shutdown, the webhooks are unregistered before the server stops.
  */
 public final class Webhooks implements SmartLifecycle {
 
@@ -46,23 +46,23 @@ public final class Webhooks implements SmartLifecycle {
     private @Nullable String told;
 
     /**
-     * How they run.
+     * The webhook server's settings.
      *
-     * @param needed whether there is anything to ask
-     * @param host the address to listen at
-     * @param port 0 for any free one
-     * @param startTimeout how long the application's start waits until the API server asks
-     * @param interval after which certificates and configurations are looked at again
-     * @param silence how long nobody may have asked anything when the last connection is closed
+     * @param needed whether the application has any webhooks
+     * @param host the address to listen on
+     * @param port 0 for any free port
+     * @param startTimeout how long startup waits for the registration
+     * @param interval the interval between checks of certificates and configurations
+     * @param silence how long the server must be idle before it closes the last connection
      */
     public record Settings(
             boolean needed, String host, int port, Duration startTimeout, Duration interval, Duration silence) {}
 
     /**
-     * Nothing is read or asked before the start.
+     * Performs no I/O until it is started.
      *
-     * @param certificates had when the first try to get them succeeds
-     * @param registration for the port at which they answer
+     * @param certificates retried until it first succeeds
+     * @param registration creates the registration for the server's port
      */
     public Webhooks(
             Settings settings,
@@ -75,13 +75,16 @@ public final class Webhooks implements SmartLifecycle {
         this.registration = registration;
     }
 
-    /** An application without any needs no port. */
+    /** An application without webhooks opens no port. */
     @Override
     public boolean isAutoStartup() {
         return settings.needed();
     }
 
-    /** Before the operators, whose resources may need a conversion, and after what makes namespaces and definitions. */
+    /**
+     * Starts before the operators, whose resources may need conversion, and after the beans that create namespaces and
+     * CRDs.
+     */
     @Override
     public int getPhase() {
         return 0;
@@ -125,17 +128,17 @@ public final class Webhooks implements SmartLifecycle {
         return thread != null;
     }
 
-    /** Whether the API server asks them. */
+    /** Returns whether the webhooks have been registered. */
     public boolean areRegistered() {
         return registered.getCount() == 0;
     }
 
-    /** Whether the last look found the API server asking them, or had it do so. */
+    /** Returns whether the last periodic check confirmed or restored the registration. */
     public boolean areAsked() {
         return areRegistered() && problem == null;
     }
 
-    /** What was wrong at the last look; empty if nothing was. */
+    /** Returns the error of the last periodic check, if any. */
     public Optional<String> problem() {
         return Optional.ofNullable(problem);
     }
@@ -170,7 +173,7 @@ public final class Webhooks implements SmartLifecycle {
         return server;
     }
 
-    /** The API server is told of new authorities at once, so that the next step of a renewal need not wait for the next look. */
+    /** Publishes a new CA bundle immediately, so that the next step of a rotation need not wait for the next check. */
     private void look(Certificates shown, Registration registry) throws InterruptedException {
         List<X509Certificate> trusted;
         do {
@@ -190,13 +193,13 @@ public final class Webhooks implements SmartLifecycle {
         } while (!shown.authorities().equals(trusted));
     }
 
-    /** What may fail for a while, such as anything that needs the API server. */
+    /** An operation that may fail temporarily, such as an API request. */
     private interface Attempt<T> {
 
         T get() throws InterruptedException;
     }
 
-    /** Tries until it works; null when the application stops before. */
+    /** Retries until the attempt succeeds, and returns null if the application stops first. */
     private <T> @Nullable T retry(Attempt<T> attempt) {
         Duration pause = FIRST_PAUSE;
         try {
@@ -218,7 +221,7 @@ public final class Webhooks implements SmartLifecycle {
         return null;
     }
 
-    /** A pod that has just started is not reached at once, which is no reason to worry. */
+    /** Logs a failure, except for the first few: a new pod is not reachable immediately. */
     private void tell(RuntimeException e, Duration pause) {
         String message = Objects.requireNonNullElse(e.getMessage(), e.getClass().getSimpleName());
         problem = message;
@@ -230,7 +233,10 @@ public final class Webhooks implements SmartLifecycle {
         LOG.debug("Webhook registration failed", e);
     }
 
-    /** Replicas that stop together still see each other at first, so whoever leaves it to others looks again when all have heard. */
+    /**
+     * Replicas that stop together still see each other at first, so one that left the webhooks registered checks again
+     * after the endpoints have been updated.
+     */
     private void end(ReviewServer server, Registration registry) {
         boolean withdrawn = withdraw(registry);
         server.awaitSilence(settings.silence());

@@ -1,4 +1,4 @@
-/** An application's webhooks: its beans answer the API server, which is told of them and trusts them. */
+/** Serves an application's admission and conversion webhooks and registers them with the API server. */
 @NullMarked
 package io.davit.webhook;
 

@@ -3,7 +3,7 @@ package io.davit.test;
 import io.davit.operator.runtime.explain.Explanation;
 import java.util.StringJoiner;
 
-/** An operator's account of a resource's last reconcile, in lines. */
+/** Formats the explanation of a resource's last reconciliation for failure messages. */
 final class Account {
 
     private Account() {}

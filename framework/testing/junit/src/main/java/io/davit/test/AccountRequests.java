@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** What the operators of a test asked for as their account: which of its rights they used, and what they were refused. */
+/** Records the requests of a test's operators: which permissions they used, and which requests were denied. */
 final class AccountRequests {
 
     private final String namespace;
@@ -30,7 +30,7 @@ final class AccountRequests {
         this.rights = new RightsInUse(rights);
     }
 
-    /** The same operators watch another namespace for a while: what they do there counts as done in their own. */
+    /** Counts requests in another, temporarily watched namespace as requests in the test's namespace. */
     void alsoIn(String other) {
         others.add(other);
     }
@@ -50,12 +50,12 @@ final class AccountRequests {
                 : action;
     }
 
-    /** Somebody is about to ask for this. */
+    /** Records the caller of a request that is about to be sent. */
     void begun(Action.OnResource action, Caller by) {
         callers.put(object(atHome(action)), by);
     }
 
-    /** Notes a request that was allowed; false if none of the known rights is the reason. */
+    /** Records an allowed request, and returns false if no known permission covers it. */
     boolean allowed(Action.OnResource asked) {
         Action.OnResource action = atHome(asked);
         if (rights.use(action)) {
@@ -67,12 +67,12 @@ final class AccountRequests {
         return false;
     }
 
-    /** Whether one of the known rights is for this. */
+    /** Returns whether a known permission covers the action. */
     boolean isGranted(Action.OnResource action) {
         return rights.use(atHome(action));
     }
 
-    /** What was allowed for other reasons than the known rights. */
+    /** Returns the allowed actions that no known permission covers. */
     Set<Action.OnResource> beyond() {
         return Set.copyOf(beyond);
     }
@@ -81,14 +81,14 @@ final class AccountRequests {
         refused.add(atHome(action));
     }
 
-    /** What was refused since the last call. */
+    /** Returns the actions denied since the last call. */
     synchronized List<Action.OnResource> takeRefused() {
         List<Action.OnResource> taken = List.copyOf(refused);
         refused.clear();
         return taken;
     }
 
-    /** Who in the application asked for it; null if nobody did but the operators' framework. */
+    /** Returns the application code that sent the request, or null if only the framework did. */
     @Nullable
     Caller callerOf(Action.OnResource action) {
         return callers.get(object(action));

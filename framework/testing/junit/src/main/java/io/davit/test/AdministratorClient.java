@@ -7,7 +7,7 @@ import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.NamespacedKubernetesClient;
 
-/** What a test gets that asks for a client: its rights are not those of the operators. */
+/** The client that is injected into tests. It has administrator permissions, unlike the operators' client. */
 record AdministratorClient(KubernetesClient client) implements AutoCloseable {
 
     static AdministratorClient of(Config administrator, String namespace, KubernetesJson json) {
@@ -16,7 +16,7 @@ record AdministratorClient(KubernetesClient client) implements AutoCloseable {
         return new AdministratorClient(Connections.to(config, json).build());
     }
 
-    /** The same, at home in another namespace. */
+    /** Returns a client with another default namespace. */
     KubernetesClient in(String namespace) {
         return namespace.equals(client.getNamespace())
                 ? client

@@ -10,10 +10,11 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The operators of an application context; the cluster's own controllers count as busy too.
+ * The operators of an application context. They are idle only if the cluster's own controllers are too.
  *
- * @param rights null where nobody looks at them
- * @param verifiesCaches whether being quiet includes having received all watch events, which costs a list request for each watch
+ * @param rights null if permissions are not checked
+ * @param verifiesCaches whether being idle includes having received all watch events, which costs one list request per
+ *     watch
  */
 record ApplicationOperators(
         Operators operators,

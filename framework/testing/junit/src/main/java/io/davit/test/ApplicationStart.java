@@ -6,14 +6,16 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 import org.springframework.test.context.junit.jupiter.SpringExtension;
 
-/** Starts the application of a test, and tells in a line why it does not: Spring would begin with a page about its context. */
+/** Starts a test's application and reports a failure in one line, instead of Spring's long context description. */
 final class ApplicationStart {
 
     private static final Namespace FAILURES = Namespace.create(ApplicationStart.class);
 
     private ApplicationStart() {}
 
-    /** @throws IllegalStateException with the cause; again for each test of the class */
+    /**
+     * @throws IllegalStateException with the cause, for every test of the class
+     */
     static void await(ExtensionContext context) {
         Class<?> home = OperatorTestLifecycle.home(context.getRequiredTestClass());
         ExtensionContext.Store failures = context.getRoot().getStore(FAILURES);
@@ -44,7 +46,7 @@ final class ApplicationStart {
                 isOfSpring(cause) ? null : cause);
     }
 
-    /** The first that is not about Spring's own doings. */
+    /** Returns the first cause that is not one of Spring's wrapper exceptions. */
     private static Throwable cause(Throwable thrown) {
         Throwable inner = thrown.getCause();
         while (inner != null && isOfSpring(inner)) {

@@ -3,7 +3,10 @@ package io.davit.test;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What a test class has applied: its failures tell how these objects are, and those that it made are its to remove. */
+/**
+ * The objects that a test class has applied. Failure messages show their state, and those that it created are deleted
+ * afterwards.
+ */
 final class AppliedObjects {
 
     private final List<Place> all = new ArrayList<>();
@@ -18,12 +21,12 @@ final class AppliedObjects {
         }
     }
 
-    /** The oldest first. */
+    /** Returns all objects, oldest first. */
     synchronized List<Place> all() {
         return List.copyOf(all);
     }
 
-    /** Those that did not exist before, the newest first. */
+    /** Returns the objects that did not exist before, newest first. */
     synchronized List<Place> made() {
         return List.copyOf(made).reversed();
     }

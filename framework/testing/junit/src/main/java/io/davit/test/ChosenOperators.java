@@ -11,7 +11,7 @@ import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 
 /**
- * Leaves only these operators and webhooks among the application's beans.
+ * Removes all operator and webhook beans except the selected ones.
  *
  * @param chosen empty for all
  */

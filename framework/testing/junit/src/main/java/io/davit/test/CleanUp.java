@@ -8,7 +8,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Removes what a test class made: custom resources while all that they need is still there, then the rest, the namespace last. */
+/**
+ * Deletes what a test class created: custom resources first, while their dependencies still exist, then other objects,
+ * and finally the namespace.
+ */
 final class CleanUp {
 
     private static final Logger LOG = LoggerFactory.getLogger(CleanUp.class);
@@ -23,9 +26,9 @@ final class CleanUp {
     }
 
     /**
-     * Goes on to the end, whatever operators fail to do.
+     * Runs to completion even if the operators fail.
      *
-     * @return what they were refused meanwhile; null if nothing
+     * @return the operators' denied requests during the cleanup, or null if there were none
      */
     @Nullable
     MissingRights run() {
@@ -73,7 +76,7 @@ final class CleanUp {
         }
     }
 
-    /** Nothing that a test made may stay in a cluster, whatever its operators fail to do. */
+    /** Removes an object's finalizers, so that nothing is left in the cluster even if the operators fail. */
     private void release(Place place) {
         if (place.kind().equals("Namespace")) {
             run.definitions().kinds().stream()

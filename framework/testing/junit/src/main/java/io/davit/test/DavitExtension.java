@@ -13,10 +13,11 @@ import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
 /**
- * Starts the API layer in memory in this JVM, once for a test class and what is nested in it, and injects a
- * {@link KubernetesClient} of its administrator, and the {@link RunningDavit} itself.
+ * A JUnit extension that starts an in-memory API server in this JVM, once per test class including its nested classes.
+ * It injects an
+ * administrator's {@link KubernetesClient} and the {@link RunningDavit}.
  *
- * <p>As it comes: {@code @ExtendWith(DavitExtension.class)}. With users or manifests of one's own:
+ * <p>Use {@code @ExtendWith(DavitExtension.class)} for the defaults, or the builder to add users and manifests:
  *
  * <pre>{@code
  * @RegisterExtension
@@ -24,8 +25,9 @@ import org.junit.jupiter.api.extension.ParameterResolver;
  *         DavitExtension.builder().manifest("/backup-crd.yaml").user("alice", "developers").build();
  * }</pre>
  *
- * <p>The client is one of fabric8's and knows nothing of Davit: a test passes on any Kubernetes cluster as well. There are no
- * controllers behind the API, as in envtest: nothing makes pods of a deployment.
+ * <p>The client is a plain fabric8 client, so the tests also work against any Kubernetes cluster. As in envtest, no
+ * controllers run:
+ * a Deployment gets no pods.
  */
 public final class DavitExtension implements BeforeAllCallback, AfterAllCallback, ParameterResolver {
 
@@ -33,7 +35,7 @@ public final class DavitExtension implements BeforeAllCallback, AfterAllCallback
     private int depth;
     private @Nullable RunningDavit running;
 
-    /** Without users and manifests, for {@code @ExtendWith}. */
+    /** Creates an extension without users or manifests, for {@code @ExtendWith}. */
     public DavitExtension() {
         this(builder());
     }
@@ -46,7 +48,7 @@ public final class DavitExtension implements BeforeAllCallback, AfterAllCallback
         return new Builder();
     }
 
-    /** The API layer of the present test class. */
+    /** Returns the API server of the current test class. */
     public RunningDavit running() {
         RunningDavit present = running;
         if (present == null) {
@@ -56,7 +58,7 @@ public final class DavitExtension implements BeforeAllCallback, AfterAllCallback
         return present;
     }
 
-    /** A client of the administrator. */
+    /** Returns an administrator's client. */
     public KubernetesClient client() {
         return running().client();
     }
@@ -88,7 +90,7 @@ public final class DavitExtension implements BeforeAllCallback, AfterAllCallback
         return parameter.getParameter().getType() == KubernetesClient.class ? client() : running();
     }
 
-    /** Says what the API layer starts with. */
+    /** Configures the initial users and objects. */
     public static final class Builder {
 
         private final Map<String, List<String>> users = new LinkedHashMap<>();
@@ -96,15 +98,15 @@ public final class DavitExtension implements BeforeAllCallback, AfterAllCallback
 
         private Builder() {}
 
-        /** A further user, whose client {@link RunningDavit#client(String)} gives. */
+        /** Adds a user, whose client is available from {@link RunningDavit#client(String)}. */
         public Builder user(String name, String... groups) {
             users.put(name, List.of(groups));
             return this;
         }
 
         /**
-         * Objects that exist from the beginning: a YAML file on the class path, such as {@code /backup-crd.yaml}. After a
-         * CustomResourceDefinition, its resources can be used.
+         * Adds objects to create at startup from a YAML file on the class path, such as {@code /backup-crd.yaml}.
+         * Custom resources may follow their CustomResourceDefinition.
          */
         public Builder manifest(String resource) {
             manifests.add(resource);

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.testcontainers.DockerClientFactory;
 
-/** Skips tests that are to run on k3s where no container can be started. */
+/** Skips tests that are configured for k3s if Docker is not available. */
 final class DockerCondition implements ExecutionCondition {
 
     private final Supplier<@Nullable String> image;
@@ -21,7 +21,9 @@ final class DockerCondition implements ExecutionCondition {
         this(TestSettings::k3sImage, () -> DockerClientFactory.instance().isDockerAvailable());
     }
 
-    /** @param docker asked only if there is an image to start */
+    /**
+     * @param docker called only if an image is configured
+     */
     DockerCondition(Supplier<@Nullable String> image, BooleanSupplier docker) {
         this.image = image;
         this.docker = docker;
@@ -34,7 +36,7 @@ final class DockerCondition implements ExecutionCondition {
                 .orElseGet(() -> ConditionEvaluationResult.enabled("the cluster can be started"));
     }
 
-    /** Why the tests cannot run; empty if they can. */
+    /** Returns the reason why the tests cannot run, if any. */
     Optional<String> obstacle() {
         return Optional.ofNullable(image.get())
                 .filter(any -> !docker.getAsBoolean())

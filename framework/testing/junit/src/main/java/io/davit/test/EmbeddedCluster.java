@@ -15,12 +15,15 @@ import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** An API layer in this JVM, with the controllers that are on the class path. */
+/** An API server in this JVM, with the controllers that are on the class path. */
 final class EmbeddedCluster extends SharedCluster {
 
     private static final Logger LOG = LoggerFactory.getLogger(EmbeddedCluster.class);
 
-    /** Some clusters have it, and OpenShift always: an operator that passes here has the rights that it needs there. */
+    /**
+     * Some clusters, including OpenShift, enable this admission plugin. Enabling it here proves that an operator has
+     * the permissions it needs there.
+     */
     private static final List<String> STRICTER = List.of("OwnerReferencesPermissionEnforcement");
 
     private final OperatorClock clock = new OperatorClock(Clock.systemUTC());
@@ -97,7 +100,7 @@ final class EmbeddedCluster extends SharedCluster {
     @Override
     void discard(String namespace) {
         Store store = davit.store();
-        // The namespace goes first, so that nothing new is admitted to it.
+        // Remove the namespace first, so that no new objects are admitted to it.
         remove(store, "/registry/namespaces/" + namespace);
         Pattern inside = Pattern.compile(".*/" + Pattern.quote(namespace) + "/[^/]+");
         List<String> keys = store.list("/registry/", null, 0, 0).entries().stream()

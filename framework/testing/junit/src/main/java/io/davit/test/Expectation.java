@@ -8,13 +8,16 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Something that a test waits for. */
+/** A condition that a test waits for. */
 interface Expectation {
 
-    /** That there is no object of this name. */
+    /** Expects that no object has this name. */
     Expectation GONE = object -> Optional.ofNullable(object).map(Expectation::remains);
 
-    /** What is there instead; empty when it is met. The object is null while there is none. */
+    /**
+     * Returns a description of the actual state, or empty if the expectation is met. The object is null if it does not
+     * exist.
+     */
     Optional<String> unmet(@Nullable GenericKubernetesResource object);
 
     static Expectation ready(ObjectAccess objects) {
@@ -48,7 +51,7 @@ interface Expectation {
         });
     }
 
-    /** That this object is gone; another one of its name may have taken its place. */
+    /** Expects that this object is deleted, even if another one with its name replaces it. */
     static Expectation gone(HasMetadata object) {
         String uid = object.getMetadata().getUid();
         return present -> present != null

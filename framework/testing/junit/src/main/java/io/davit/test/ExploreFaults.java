@@ -12,8 +12,11 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
- * A test of an {@link OperatorTest} that runs again and again, each time with another fault: the operators die before or after one of their
- * writes, a write meets a conflict, its answer is lost, a watch is late, or ends. {@link #include} adds further faults.
+ * Marks a test in an {@link OperatorTest} class for fault injection. The test runs repeatedly, each time with a
+ * different fault: the
+ * operators crash before or after a write, a write conflicts, its response is lost, or a watch is delayed or closed.
+ * {@link #include} adds
+ * more kinds of faults.
  *
  * <pre>{@code
  * @ExploreFaults
@@ -22,11 +25,16 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * }
  * }</pre>
  *
- * <p>Every run has to end as one without a fault does: with the same objects that operators or the test wrote, and the same state of the beans
- * that the test provides, which stand for the world outside. Each run begins in a new namespace. Names and values that differ between two runs
- * without a fault are left to chance: only their number counts, and that equal ones stay equal. Times, uids, versions and Events do not count.
+ * <p>Every run must end in the same state as a run without a fault. The state consists of the objects that the
+ * operators or the test wrote,
+ * and of the beans that the test provides, which represent external systems. Each run starts in a new namespace. Names
+ * and values that
+ * differ between two fault-free runs are treated as random: only their count is compared, and those that were equal
+ * must stay equal.
+ * Timestamps, UIDs, resource versions and Events are ignored.
  *
- * <p>The first fault that makes a difference ends the exploration. These tests have the JUnit tag {@code explore-faults}.
+ * <p>The exploration stops at the first fault that changes the result. These tests have the JUnit tag {@code
+ * explore-faults}.
  */
 @Documented
 @Target(ElementType.METHOD)
@@ -37,15 +45,21 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Execution(ExecutionMode.SAME_THREAD)
 public @interface ExploreFaults {
 
-    /** The faults to try, as failures name them; by default all. */
+    /** The faults to inject, named as in failure messages. Defaults to all. */
     String[] value() default {};
 
-    /** Further kinds of faults to try. The test fails if one of them cannot happen in it. */
+    /** Additional kinds of faults to inject. The test fails if one of them cannot occur in it. */
     OptionalFault[] include() default {};
 
-    /** Whether to try the faults at the operators' writes. With {@code false}, only the included and the named faults are tried. */
+    /**
+     * Whether to inject faults at the operators' writes. If {@code false}, only the included and the named faults are
+     * injected.
+     */
     boolean atWrites() default true;
 
-    /** Fields that are not compared in any object, with all that is below them, such as {@code status.storedBytes}. */
+    /**
+     * Fields to exclude from the comparison in all objects, including their subfields, such as {@code
+     * status.storedBytes}.
+     */
     String[] ignore() default {};
 }

@@ -11,11 +11,11 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.test.context.MergedContextConfiguration;
 
 /**
- * The application of a test class whose operators meet faults. Those of the class' own context rest meanwhile.
+ * The application under fault injection. The operators of the test class's own context stay idle meanwhile.
  *
- * @param own the class' context, which has the beans that the test provides
- * @param first what these beans remember before each run
- * @param server where they all work
+ * @param own the test class's context, which has the beans that the test provides
+ * @param first the initial state of those beans, restored before each run
+ * @param server the API server that all runs use
  */
 record ExploredApplication(
         Class<?> test,
@@ -26,7 +26,7 @@ record ExploredApplication(
         NextProcesses processes)
         implements AutoCloseable {
 
-    /** How long a wait lasts before the run looks whether to move the clock. */
+    /** How long a wait lasts before the run considers advancing the clock. */
     private static final Duration SLICE = Duration.ofMillis(400);
 
     static ExploredApplication of(Class<?> test, ConfigurableApplicationContext own) {
@@ -53,7 +53,7 @@ record ExploredApplication(
                 new NextProcesses(own.getBean(MergedContextConfiguration.class)));
     }
 
-    /** For all processes: each would find out anew how to read each class. */
+    /** Shared by all processes, so that each class is introspected only once. */
     KubernetesJson json() {
         return own.getBean(KubernetesJson.class);
     }
@@ -66,27 +66,27 @@ record ExploredApplication(
         return own.getBean(OperatorClock.class);
     }
 
-    /** Those of the class, which hold in the runs as well. */
+    /** Returns the test class's permissions, which also apply in the runs. */
     TestedRights rights() {
         return own.getBean(TestedRights.class);
     }
 
-    /** What the test's {@code @Autowired} fields lead to. */
+    /** Returns the cluster to which the test's {@code @Autowired} fields delegate. */
     PresentCluster cluster() {
         return own.getBean(PresentCluster.class);
     }
 
-    /** Whether the operators alone decide when something happens: no pod has to start elsewhere. */
+    /** Returns whether progress depends only on the operators, and not on real pods starting. */
     boolean isAlone() {
         return SharedCluster.get() instanceof EmbeddedCluster;
     }
 
-    /** How long a run may wait for something. */
+    /** Returns the timeout for waits in a run. */
     Duration timeout() {
         return own.getBean(TestRun.class).timeout();
     }
 
-    /** What surrounds one run, with operators of its own. Its waits ask for help before they give up. */
+    /** Returns the context of one run with its own operators. Its waits call {@code help()} before they time out. */
     TestRun run(RunningOperators operators) {
         TestRun all = own.getBean(TestRun.class);
         return new TestRun(
@@ -94,7 +94,7 @@ record ExploredApplication(
                 all.objects(),
                 all.definitions(),
                 all.runsPods(),
-                false, // its namespace goes while the next run begins
+                false, // its namespace is deleted while the next run starts
                 SLICE,
                 operators,
                 new AppliedObjects());

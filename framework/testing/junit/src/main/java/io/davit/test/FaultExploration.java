@@ -17,17 +17,19 @@ import org.jspecify.annotations.Nullable;
 import org.opentest4j.TestAbortedException;
 
 /**
- * The runs of one {@link ExploreFaults} test: two without a fault, which tell how it ends and what is left to chance, then one for each fault.
+ * The runs of one {@link ExploreFaults} test: two fault-free runs that establish the expected final state and its
+ * random parts, then one run per fault.
  *
- * <p>A start takes longer than most runs, so a process that has survived a fault goes on with the next. If that run does not pass, it is repeated
- * in a new process: what a process remembers of earlier runs never fails a test. After a failure all later runs get a new one.
+ * <p>Startup takes longer than most runs, so a process that survives a fault is reused for the next run. If that run
+ * fails, it is repeated in a new process, so that leftover state never fails a test. After a failure, every later run
+ * gets a new process.
  */
 final class FaultExploration {
 
-    /** Between the first two runs, so that whatever is made of the time or the date differs. */
+    /** The clock advance between the first two runs, so that values derived from the time or date differ. */
     private static final Duration LATER = Duration.ofSeconds(90_061);
 
-    /** After which operators have looked again at everything. */
+    /** The time after which operators have resynced everything. */
     private static final Duration PATIENCE = Duration.ofMinutes(11);
 
     private static final String SEED = "davit.faults.seed";
@@ -46,7 +48,7 @@ final class FaultExploration {
     private boolean goesOn = true;
     private boolean keepsProcesses;
 
-    /** How a run without a fault went. */
+    /** The record of a fault-free run. */
     private record Usual(List<Write> writes, Ending ending, OptionalFaults optional) {
 
         static Usual of(FaultRun run) {
@@ -58,7 +60,7 @@ final class FaultExploration {
         }
     }
 
-    /** A seed or kinds of faults on the command line take the place of what the annotation chooses. */
+    /** A seed or fault kinds on the command line override the annotation. */
     FaultExploration(ExploreFaults annotation) {
         String seed = System.getProperty(SEED);
         this.only = only(System.getProperty(ONLY, ""));
@@ -85,7 +87,7 @@ final class FaultExploration {
         }
     }
 
-    /** Whether the last run ended well, and another one is left. */
+    /** Returns whether the last run passed and another one remains. */
     boolean hasNext() {
         return goesOn && (expected == null || !faults.isEmpty());
     }
@@ -104,7 +106,7 @@ final class FaultExploration {
         return new FaultPlan(present);
     }
 
-    /** What the test itself has thrown, with the fault that may have led to it. */
+    /** Wraps an exception from the test with the fault that may have caused it. */
     Throwable thrown(Throwable thrown, FaultRun run) {
         if (present == null) {
             return thrown;

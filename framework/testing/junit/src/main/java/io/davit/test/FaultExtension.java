@@ -21,7 +21,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.test.context.TestContextAnnotationUtils;
 import org.springframework.test.context.junit.jupiter.SpringExtension;
 
-/** Has JUnit run an {@link ExploreFaults} test once for each fault. */
+/** Runs an {@link ExploreFaults} test once per fault, as a JUnit test template. */
 final class FaultExtension implements TestTemplateInvocationContextProvider {
 
     private static final Namespace RUNS = Namespace.create(FaultExtension.class);
@@ -46,7 +46,7 @@ final class FaultExtension implements TestTemplateInvocationContextProvider {
         return StreamSupport.stream(new Runs(exploration, application), false).onClose(application::close);
     }
 
-    /** Decides about each run when the one before it is over. */
+    /** Determines each run lazily, after the previous one has finished. */
     private static final class Runs extends Spliterators.AbstractSpliterator<TestTemplateInvocationContext> {
 
         private final FaultExploration exploration;

@@ -27,7 +27,10 @@ import org.jspecify.annotations.Nullable;
 /** One run of an {@link ExploreFaults} test, in a new namespace. When the application's process dies, the next one starts. */
 final class FaultRun implements RunningOperators, AutoCloseable {
 
-    /** How the time moves when nothing else will happen: operators look again at what they may have missed. */
+    /**
+     * The steps by which the clock advances when nothing else happens, so that operators resync what they may have
+     * missed.
+     */
     private static final List<Duration> LEAPS =
             List.of(Duration.ofSeconds(10), Duration.ofMinutes(1), Duration.ofMinutes(11), Duration.ofHours(1));
 
@@ -47,7 +50,9 @@ final class FaultRun implements RunningOperators, AutoCloseable {
     private boolean leavesProcess;
     private boolean over;
 
-    /** Starts the application unless the last run has left its process, and returns when the operators are ready. */
+    /**
+     * Starts the application unless the previous run's process can be reused, and blocks until the operators are ready.
+     */
     FaultRun(ExploredApplication application, FaultPlan plan) {
         this.application = application;
         this.plan = plan;
@@ -83,12 +88,12 @@ final class FaultRun implements RunningOperators, AutoCloseable {
         return plan;
     }
 
-    /** Whether the run began with the process of an earlier one, which may remember something of it. */
+    /** Returns whether the run reused the process of an earlier run, which may have leftover state. */
     boolean hasInheritedProcess() {
         return inherited;
     }
 
-    /** Has the process go on in the next run, where the cluster can empty a namespace at once. */
+    /** Keeps the process for the next run, if the cluster can empty a namespace immediately. */
     void leaveProcess() {
         leavesProcess = application.isAlone();
     }
@@ -162,13 +167,13 @@ final class FaultRun implements RunningOperators, AutoCloseable {
         return result;
     }
 
-    /** What is there once the operators have nothing more to do. */
+    /** Returns the final state once the operators are idle. */
     Ending ending() {
         new Waits(run).untilQuiet(LOOKS);
         return now();
     }
 
-    /** The same after one look at the operators: on a busy machine it may be too early for the end. */
+    /** Returns the state after a single idle check, which may be premature on a busy machine. */
     Ending earlyEnding() {
         new Waits(run).untilQuiet(1);
         return now();
@@ -192,13 +197,16 @@ final class FaultRun implements RunningOperators, AutoCloseable {
                 && process.operators().isQuiet();
     }
 
-    /** Fewer than elsewhere, since each look also knows what is on its way to the operators. */
+    /** Fewer checks are needed here, because the proxy knows which events are in flight. */
     @Override
     public int looks() {
         return 2;
     }
 
-    /** Whether the operators have been told of an object as it is now: on a busy machine that may take longer than they seem idle. */
+    /**
+     * Returns whether the operators have received an object's current version, which on a busy machine may lag behind
+     * their appearing idle.
+     */
     private boolean isKnown(Place place, ApiProxy proxy) {
         if (place.namespace() != null && !place.namespace().equals(namespace)) {
             return true;
@@ -250,7 +258,7 @@ final class FaultRun implements RunningOperators, AutoCloseable {
         return failure != null;
     }
 
-    /** Removes what the run has made, while there are operators for it. */
+    /** Deletes the run's objects while the operators are still running. */
     @Override
     public void close() {
         application.cluster().leave();
@@ -299,7 +307,7 @@ final class FaultRun implements RunningOperators, AutoCloseable {
             boolean died = proxy.isDead();
             proxy.close();
             if (died) {
-                return; // as processes do; the next one is there
+                return; // the process crashed, and its successor is running
             }
             throw e;
         }
@@ -314,7 +322,7 @@ final class FaultRun implements RunningOperators, AutoCloseable {
         }
     }
 
-    /** The dead process keeps waiting for answers until the run is over: whatever it did now, it could not do any more. */
+    /** The crashed process is left waiting for responses until the run ends, so that it has no further effects. */
     private synchronized void died() {
         if (alive != null) {
             dead.add(alive);

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What a failed test needs to know of the cluster: the object as it is, what else is not ready, and the last Events. */
+/** Collects diagnostics for a failed test: the object's state, other objects that are not ready, and recent Events. */
 final class Findings {
 
     private static final int EVENTS = 5;
@@ -30,7 +30,7 @@ final class Findings {
         this.objects = run.objects();
     }
 
-    /** Lines to follow the sentence that tells the failure. */
+    /** Returns the lines to append to a failure message. */
     String about(Place place) {
         StringJoiner found = new StringJoiner("\n", "\n", "").setEmptyValue("");
         try {
@@ -46,7 +46,7 @@ final class Findings {
         return found.toString();
     }
 
-    /** The names of what is there of a kind. */
+    /** Lists the existing objects of a kind. */
     String others(Place place) {
         List<String> names = objects.all(place.apiVersion(), place.kind(), place.namespace()).list().getItems().stream()
                 .map(each -> each.getMetadata().getName())
@@ -61,12 +61,12 @@ final class Findings {
                 + names.stream().limit(NAMES).collect(Collectors.joining(", ")) + more;
     }
 
-    /** What the operators did last, for the sentence that they are busy. */
+    /** Describes the operators' last actions, for the message that they are still busy. */
     String ofOperators() {
         return accounts(resources()).map(account -> "\n" + account).collect(Collectors.joining());
     }
 
-    /** The first of the test's resources that is written again and again. */
+    /** Returns the first of the test's resources that is in a write loop. */
     Optional<String> fight() {
         return run.applied().all().stream()
                 .flatMap(resource -> run.operators().explain(resource).stream())

@@ -6,7 +6,7 @@ import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.nio.file.Path;
 
-/** The cluster of a kubeconfig's current context. It was there before and stays, without what tests brought. */
+/** The existing cluster of a kubeconfig's current context. Only what the tests created is removed afterwards. */
 final class GivenCluster extends SharedCluster {
 
     private static final ListOptions ONE =
@@ -15,7 +15,9 @@ final class GivenCluster extends SharedCluster {
     private final Config config;
     private final boolean runsPods;
 
-    /** @throws IllegalStateException if the cluster does not answer */
+    /**
+     * @throws IllegalStateException if the cluster is unreachable
+     */
     GivenCluster(Path kubeconfig, TestSettings settings) {
         super(settings);
         this.config = Config.fromKubeconfig(kubeconfig.toFile());

@@ -4,7 +4,7 @@ import io.fabric8.kubernetes.client.Config;
 import org.testcontainers.k3s.K3sContainer;
 import org.testcontainers.utility.DockerImageName;
 
-/** A k3s of one node in a container. */
+/** A single-node k3s cluster in a container. */
 final class K3sCluster extends SharedCluster {
 
     private final K3sContainer container;

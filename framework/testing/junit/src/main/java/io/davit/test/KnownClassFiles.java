@@ -10,7 +10,10 @@ import org.springframework.core.io.ResourceLoader;
 import org.springframework.core.type.classreading.MetadataReader;
 import org.springframework.core.type.classreading.MetadataReaderFactory;
 
-/** Reads the class files of configurations once for all contexts of an application. Spring's own cache ends with each start. */
+/**
+ * Caches the class metadata of configurations across all contexts of an application. Spring's own cache is cleared
+ * after each startup.
+ */
 final class KnownClassFiles implements MetadataReaderFactory {
 
     /** Spring Boot uses a bean of this name, if there is one. */

@@ -19,7 +19,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** The cluster of a test class, over HTTP. */
+/** The HTTP-based implementation of {@link TestCluster}. */
 final class LiveCluster implements TestCluster {
 
     private static final String MANAGER = "davit-test";
@@ -207,7 +207,7 @@ final class LiveCluster implements TestCluster {
         return Place.of(kind, namespace, name);
     }
 
-    /** Of an object that may not have been sent yet; a kind without namespaces does not mind being given one. */
+    /** Works for objects that have not been sent yet. The namespace is ignored for cluster-scoped kinds. */
     private Place place(HasMetadata object) {
         Place own = Place.of(object);
         return own.namespace() != null || !(object instanceof Namespaced || object instanceof GenericKubernetesResource)

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** YAML that a test gives, itself or as the name of a file. */
+/** Reads a test's YAML, given inline or as a file name. */
 final class Manifest {
 
     private static final Pattern FILE = Pattern.compile("\\S+\\.(ya?ml|json)");

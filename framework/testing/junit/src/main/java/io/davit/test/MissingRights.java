@@ -2,12 +2,14 @@ package io.davit.test;
 
 import java.util.List;
 
-/** Operators were refused something that they asked for. */
+/** Thrown if the API server denied an operator's request. */
 final class MissingRights extends AssertionError {
 
     private static final long serialVersionUID = 1;
 
-    /** @param refusals a sentence each */
+    /**
+     * @param refusals one message per denial
+     */
     MissingRights(List<String> refusals) {
         super("the operators lack permissions:\n  " + String.join("\n  ", refusals));
     }

@@ -16,12 +16,12 @@ import org.springframework.test.context.MergedContextConfiguration;
 import org.springframework.test.context.SmartContextLoader;
 
 /**
- * An application context that is prepared before it is needed. Most of a start goes into finding the beans; that is done in the background, and no
- * bean is made until {@link #start}.
+ * An application context that is prepared in advance. Most of the startup time goes into finding bean definitions,
+ * which happens in the background. No bean is created until {@link #start}.
  */
 final class NextProcess implements BeanFactoryPostProcessor {
 
-    /** One thing after the other, so that each run is like the one before; without long pauses, and without many words. */
+    /** Makes runs sequential and so repeatable, with short delays and little logging. */
     private static final List<String> PROPERTIES = List.of(
             "davit.operator.max-concurrent-reconciles=1",
             "davit.operator.shutdown-timeout=10ms",
@@ -50,7 +50,7 @@ final class NextProcess implements BeanFactoryPostProcessor {
         return next;
     }
 
-    /** The one whose context starts in this thread; null for the context of a test class. */
+    /** Returns the instance whose context is starting in this thread, or null for a test class's context. */
     static @Nullable NextProcess current() {
         return STARTING.isBound() ? STARTING.get() : null;
     }
@@ -59,7 +59,7 @@ final class NextProcess implements BeanFactoryPostProcessor {
         return classFiles;
     }
 
-    /** Makes the beans, and returns when the context has started. */
+    /** Creates the beans and blocks until the context has started. */
     ConfigurableApplicationContext start(Surroundings found) {
         surroundings.complete(Optional.of(found));
         try {
@@ -70,7 +70,7 @@ final class NextProcess implements BeanFactoryPostProcessor {
         }
     }
 
-    /** Ends it without having made a bean. */
+    /** Closes the context without creating any beans. */
     void discard() {
         surroundings.complete(Optional.empty());
         context.thenAccept(ConfigurableApplicationContext::close)
@@ -83,14 +83,14 @@ final class NextProcess implements BeanFactoryPostProcessor {
         return surroundings.join();
     }
 
-    /** Called when all beans are known, and none is made. */
+    /** Called after all bean definitions are loaded and before any bean is created. */
     @Override
     public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {
         BeanDefinitionRegistry definitions = (BeanDefinitionRegistry) beans;
         surroundings()
                 .ifPresentOrElse(
                         found -> found.register(definitions),
-                        // An empty context ends in silence; a start that is cut off would log a warning.
+                        // An empty context closes silently, whereas an aborted startup would log a warning.
                         () -> Stream.of(beans.getBeanDefinitionNames()).forEach(definitions::removeBeanDefinition));
     }
 

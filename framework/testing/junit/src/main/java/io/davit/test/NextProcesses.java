@@ -6,7 +6,7 @@ import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 import org.springframework.test.context.MergedContextConfiguration;
 
-/** The processes that runs can take: one that an earlier run has left, and new ones that are prepared for a start and a restart. */
+/** The pool of processes for runs: one left by an earlier run, and new ones prepared for a start and a restart. */
 final class NextProcesses implements AutoCloseable {
 
     private static final int AHEAD = 2;

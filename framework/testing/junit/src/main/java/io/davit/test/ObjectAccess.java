@@ -15,12 +15,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads objects of any kind as trees: so conditions are there although an author's status class has no field for them, and one way to wait
- * serves all kinds.
+ * Reads objects of any kind as generic resources, so that conditions are visible even if the status class has no field
+ * for them, and one wait implementation serves all kinds.
  *
- * @param client that knows no classes of custom resources: it would read objects as these, and lose what they have no field for
- * @param serialization that knows them
- * @param kinds those that discovery has told of so far
+ * @param client a client without custom resource classes, which would drop undeclared fields
+ * @param serialization a serialization that has those classes
+ * @param kinds the kinds discovered so far
  */
 record ObjectAccess(
         KubernetesClient client, KubernetesSerialization serialization, Map<String, ResourceDefinitionContext> kinds) {
@@ -60,7 +60,7 @@ record ObjectAccess(
         return type.isInstance(tree) ? type.cast(tree) : serialization.convertValue(tree, type);
     }
 
-    /** As an object of the class that belongs to its kind, if one is known. */
+    /** Converts the object to the class of its kind, if one is known. */
     HasMetadata typed(GenericKubernetesResource tree) {
         Class<? extends KubernetesResource> known =
                 serialization.getRegisteredKubernetesResource(tree.getApiVersion(), tree.getKind());

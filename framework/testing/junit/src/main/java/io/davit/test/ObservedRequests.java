@@ -20,12 +20,12 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The operators' requests as their clients see them: who in the application makes them, and what comes of them on clusters that keep that to
- * themselves.
+ * Observes the operators' requests on the client side: which application code sends them and, on clusters that do not
+ * report it, whether they were authorized.
  *
- * @param base the path of the API server's URL, before that of the request
- * @param isOfApplication whether a class is the application's own, or the test's
- * @param decides whether nobody else says what was allowed
+ * @param base the path prefix of the API server's URL
+ * @param isOfApplication tests whether a class belongs to the application or the test
+ * @param decides whether this is the only source of authorization results
  */
 record ObservedRequests(AccountRequests requests, String base, Predicate<Class<?>> isOfApplication, boolean decides)
         implements Interceptor {
@@ -62,7 +62,7 @@ record ObservedRequests(AccountRequests requests, String base, Predicate<Class<?
         });
     }
 
-    /** Who writes a role or a binding without having its rights needs a right for that, too. */
+    /** Writing a role or binding without holding its permissions also requires {@code escalate} or {@code bind}. */
     private static Action.OnResource handingOut(Action.OnResource write, @Nullable String body) {
         JsonNode role = body == null ? Json.object() : Json.parse(body).path("roleRef");
         return write.resource().endsWith("bindings")
@@ -76,7 +76,10 @@ record ObservedRequests(AccountRequests requests, String base, Predicate<Class<?
                 : write.withVerb("escalate");
     }
 
-    /** Admission refuses requests as well; then the right is there. Who makes an object by an update or an apply needs two. */
+    /**
+     * A denial by admission still means that the request was authorized. An update or apply that creates an object
+     * needs two permissions.
+     */
     private void answered(Action.OnResource action, int code) {
         boolean mayCreate =
                 MAY_CREATE.contains(action.verb()) && action.subresource().isEmpty();

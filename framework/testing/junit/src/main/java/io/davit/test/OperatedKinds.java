@@ -15,11 +15,11 @@ import org.springframework.core.GenericTypeResolver;
 import org.springframework.util.ClassUtils;
 
 /**
- * The kinds that an application's operators work with.
+ * The kinds that an application's operators use.
  *
- * @param own those that they reconcile or convert
- * @param others those that their methods make, name or check
- * @param converted those that have a conversion webhook
+ * @param own the kinds that they reconcile or convert
+ * @param others the kinds that their methods create, reference or validate
+ * @param converted the kinds that have a conversion webhook
  */
 record OperatedKinds(
         Set<Class<? extends HasMetadata>> own,

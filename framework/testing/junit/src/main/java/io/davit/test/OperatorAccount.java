@@ -33,15 +33,15 @@ import org.springframework.beans.factory.DisposableBean;
  */
 final class OperatorAccount implements DisposableBean {
 
-    /** In which namespace it is. */
+    /** The namespace of the service account. */
     private static final String HOME = "default";
 
-    /** What the account may do while tests find out what it needs. */
+    /** The account's role while tests record the permissions that it needs. */
     private static final String EVERYTHING = "cluster-admin";
 
     private static final String RBAC = "rbac.authorization.k8s.io";
 
-    /** Tests move the time. Clusters may grant less. */
+    /** The requested token lifetime, which is long because tests advance the clock. Clusters may grant less. */
     private static final Duration VALID = Duration.ofDays(36_500);
 
     private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -55,10 +55,10 @@ final class OperatorAccount implements DisposableBean {
     private @Nullable HasMetadata stays;
 
     /**
-     * Nothing is made yet.
+     * Creates nothing in the cluster yet.
      *
-     * @param name also of the only namespace that the operators watch
-     * @param unlimited whether the rights don't matter
+     * @param name the name of the account and of the only namespace that the operators watch
+     * @param unlimited whether the account gets all permissions
      */
     OperatorAccount(KubernetesClient administrator, String name, Collection<Right> rights, boolean unlimited) {
         this.administrator = administrator;
@@ -67,16 +67,17 @@ final class OperatorAccount implements DisposableBean {
         this.unlimited = unlimited;
     }
 
-    /** By which name the API server knows who has this name. */
+    /** Returns the user name of the service account with this name. */
     static String user(String name) {
         return "system:serviceaccount:" + HOME + ":" + name;
     }
 
     /**
-     * Makes the account, with its rights in the whole cluster.
+     * Creates the account and its cluster-wide permissions.
      *
-     * @param cluster what a client of an administrator is configured with
-     * @return the same for the account; for the administrator where operators need no rights, and so have no chart
+     * @param cluster an administrator's client configuration
+     * @return the account's client configuration, or the administrator's if the operators need no permissions and so
+     *     have no chart
      */
     Config connect(Config cluster) {
         Config config = new ConfigBuilder(cluster).withNamespace(name).build();
@@ -113,7 +114,9 @@ final class OperatorAccount implements DisposableBean {
                 .getToken();
     }
 
-    /** With nothing of the administrator's: beside her certificate, a server would not look at the token. */
+    /**
+     * Drops the administrator's credentials, because the API server ignores the token if there is a client certificate.
+     */
     private static Config onlyWith(String token, Config config) {
         return new ConfigBuilder(Config.empty())
                 .withMasterUrl(config.getMasterUrl())
@@ -131,7 +134,7 @@ final class OperatorAccount implements DisposableBean {
                 .build();
     }
 
-    /** Grants the rights in the watched namespace, which exists now. */
+    /** Grants the permissions in the watched namespace, once it exists. */
     void admit() {
         if (has(Scope.WATCHED)) {
             make(role(name, Scope.WATCHED));
@@ -152,7 +155,7 @@ final class OperatorAccount implements DisposableBean {
                 .forEach(this::await);
     }
 
-    /** Some clusters learn of a role a moment after it was made, and refuse the first requests. */
+    /** Some clusters apply a new role with a delay, and deny the first requests. */
     private void await(Right right) {
         long end = System.nanoTime() + PATIENCE.toNanos();
         while (!isGranted(right)) {
@@ -193,7 +196,7 @@ final class OperatorAccount implements DisposableBean {
                 .getAllowed();
     }
 
-    /** Lets these rights hold in all namespaces, and so outlive the watched one, with which their binding goes. */
+    /** Grants the permissions in all namespaces, so that they outlive the watched namespace and its RoleBinding. */
     void stay() {
         if (has(Scope.WATCHED) && stays == null) {
             HasMetadata binding = everywhere(name, name);
@@ -202,7 +205,7 @@ final class OperatorAccount implements DisposableBean {
         }
     }
 
-    /** Lets them hold in the watched namespace alone again. */
+    /** Restricts the permissions to the watched namespace again. */
     void stayNoMore() {
         HasMetadata binding = stays;
         if (binding != null) {

@@ -11,23 +11,24 @@ import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /**
- * A process of the application that may die: an application context of its own, and its way to the API server.
+ * A simulated process of the application that can be crashed: its own application context and its proxy to the API
+ * server.
  *
- * @param namespace where its operators work
- * @param operators those of the context
+ * @param namespace the namespace that its operators watch
+ * @param operators the context's operators
  */
 record OperatorProcess(
         ConfigurableApplicationContext context, String namespace, ApiProxy proxy, RunningOperators operators)
         implements AutoCloseable {
 
     /**
-     * What a process finds when it starts.
+     * The environment in which a process starts.
      *
-     * @param outside beans that are not its own, and outlive it
+     * @param outside the beans that represent external systems and outlive the process
      */
     record Surroundings(String namespace, Config config, KubernetesJson json, ProvidedBeans outside) {
 
-        /** For a client that asks again at once when it gets no answer. */
+        /** Routes requests through the proxy, with immediate retries. */
         Surroundings through(ApiProxy proxy) {
             Config config = new ConfigBuilder(this.config)
                     .withMasterUrl(proxy.url())
@@ -63,7 +64,7 @@ record OperatorProcess(
                 new ApplicationOperators(context.getBean(Operators.class), SharedCluster.get(), null, false));
     }
 
-    /** Whether nothing is on its way between the process and the API server. */
+    /** Returns whether no request or event is in flight between the process and the API server. */
     boolean isIdle() {
         return proxy.isIdle(
                 context.getBean(Operators.class).clusters().stream().flatMapToLong(OperatorCluster::revisions));

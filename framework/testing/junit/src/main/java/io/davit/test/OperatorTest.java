@@ -10,7 +10,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.test.context.SpringBootTest;
 
 /**
- * Runs the application's operators against an API layer in this JVM, in a namespace of the test class' own.
+ * Marks a test class that runs the application's operators against an API server in this JVM, in a namespace of its
+ * own.
  *
  * <pre>{@code
  * @OperatorTest
@@ -23,16 +24,21 @@ import org.springframework.boot.test.context.SpringBootTest;
  * }
  * }</pre>
  *
- * <p>It is a {@link SpringBootTest} without a web server: beans are injected, replaced and configured as there. Methods may also take the
- * {@link TestCluster} and a {@code KubernetesClient}. The definitions of the operators' custom resources are made from their classes.
+ * <p>It is a {@link SpringBootTest} without a web server, so beans are injected, overridden and configured as usual.
+ * Test methods may also
+ * take a {@link TestCluster} and a {@code KubernetesClient}. The operators' CRDs are generated from their classes and
+ * installed.
  *
- * <p>The operators run as a service account with the rights that their chart grants. A request that is refused fails the test, and the failure names
- * what would allow it. Whatever a test does itself, it does as an administrator.
+ * <p>The operators run as a service account with the permissions that their chart grants. A denied request fails the
+ * test, and the failure
+ * names the missing rule. The test's own requests run as an administrator.
  *
- * <p>The same tests run against a cluster that is there, with {@code -Ddavit.test.kubeconfig=<file>}, or against k3s in a container, with
- * {@code -Ddavit.test.k3s=<image>} and {@code org.testcontainers:testcontainers-k3s} on the class path; without Docker they are skipped. What a
- * test applied is removed at the end of its class. The API server calls the application's webhooks there too:
- * {@code -Ddavit.test.webhook-address=<host>[:<port>]} is where it reaches this JVM.
+ * <p>The same tests run against an existing cluster with {@code -Ddavit.test.kubeconfig=<file>}, or against k3s in a
+ * container with
+ * {@code -Ddavit.test.k3s=<image>} and {@code org.testcontainers:testcontainers-k3s} on the class path; without Docker
+ * they are skipped.
+ * Objects that a test applied are deleted after its class. These clusters call the application's webhooks too:
+ * {@code -Ddavit.test.webhook-address=<host>[:<port>]} sets the address at which they reach this JVM.
  */
 @Documented
 @Inherited
@@ -42,6 +48,6 @@ import org.springframework.boot.test.context.SpringBootTest;
 @SpringBootTest(webEnvironment = SpringBootTest.WebEnvironment.NONE)
 public @interface OperatorTest {
 
-    /** The operators to run; by default all that the application has. */
+    /** The operators to run. Defaults to all of the application's operators. */
     Class<?>[] value() default {};
 }

@@ -19,9 +19,9 @@ import org.springframework.test.context.ContextCustomizer;
 import org.springframework.test.context.MergedContextConfiguration;
 
 /**
- * Has the application's operators run in the test's cluster and namespace.
+ * Configures the application's operators for the test's cluster and namespace.
  *
- * @param home the test class; each has operators of its own, so that caches of one do not reach another
+ * @param home the test class; each has its own operators, so that caches are not shared
  * @param operators empty for all
  */
 record OperatorTestCustomizer(Class<?> home, List<Class<?>> operators) implements ContextCustomizer {
@@ -97,7 +97,7 @@ record OperatorTestCustomizer(Class<?> home, List<Class<?>> operators) implement
                         () -> context.getBean(PresentCluster.class).cluster()));
     }
 
-    /** The operators' account, and what notes its requests. */
+    /** Registers the operators' service account and the recorder of its requests. */
     private void registerRights(
             SharedCluster cluster,
             String namespace,

@@ -7,7 +7,7 @@ import org.springframework.test.context.ContextCustomizer;
 import org.springframework.test.context.ContextCustomizerFactory;
 import org.springframework.test.context.TestContextAnnotationUtils;
 
-/** Finds out whether a Spring test is an {@link OperatorTest}. */
+/** Creates the context customizer for {@link OperatorTest} classes. */
 final class OperatorTestCustomizerFactory implements ContextCustomizerFactory {
 
     @Override

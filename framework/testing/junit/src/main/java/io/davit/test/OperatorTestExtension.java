@@ -16,10 +16,10 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.test.context.junit.jupiter.SpringExtension;
 import org.springframework.test.context.support.TestConstructorUtils;
 
-/** Injects the {@link TestCluster} and its client, and ends the cluster with the JUnit session. */
+/** Injects the {@link TestCluster} and its client, and stops the cluster when the JUnit session ends. */
 final class OperatorTestExtension implements BeforeAllCallback, TestInstancePostProcessor, ParameterResolver {
 
-    /** By a class of theirs: what else a test needs on the class path. */
+    /** The required dependencies, by a class that each contains. */
     private static final Map<String, String> NEEDED = Map.of(
             "io.davit.operator.runtime.Operators", "io.davit:davit-operator",
             "org.springframework.boot.test.context.SpringBootTest", "org.springframework.boot:spring-boot-starter-test",
@@ -54,13 +54,13 @@ final class OperatorTestExtension implements BeforeAllCallback, TestInstancePost
                 .computeIfAbsent(SharedCluster.class, any -> (AutoCloseable) SharedCluster::end);
     }
 
-    /** Comes before Spring does the same. */
+    /** Runs before Spring's own post-processing. */
     @Override
     public void postProcessTestInstance(Object test, ExtensionContext context) {
         ApplicationStart.await(context);
     }
 
-    /** Spring resolves what asks for it, such as a parameter with {@code @Autowired}. */
+    /** Spring resolves the parameters that are annotated for it, such as with {@code @Autowired}. */
     @Override
     public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
         Class<?> type = parameter.getParameter().getType();

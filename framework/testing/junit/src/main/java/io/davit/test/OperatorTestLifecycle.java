@@ -6,10 +6,10 @@ import org.springframework.test.context.TestContextAnnotationUtils;
 import org.springframework.test.context.TestContextAnnotationUtils.AnnotationDescriptor;
 import org.springframework.test.context.TestExecutionListener;
 
-/** Looks after each test whether its operators lacked a right, and stops them after the test class that they ran for. */
+/** Checks for denied operator requests after each test, and stops the operators after the test class. */
 final class OperatorTestLifecycle implements TestExecutionListener {
 
-    /** The class whose namespace a test uses: its own, or the one around it that says {@code @OperatorTest}. */
+    /** Returns the class whose namespace a test uses: its own, or the enclosing {@code @OperatorTest} class. */
     static Class<?> home(Class<?> test) {
         AnnotationDescriptor<OperatorTest> found =
                 TestContextAnnotationUtils.findAnnotationDescriptor(test, OperatorTest.class);
@@ -22,7 +22,7 @@ final class OperatorTestLifecycle implements TestExecutionListener {
         return home;
     }
 
-    /** A refused request is a failure, also where the operator has made the best of it. */
+    /** A denied request fails the test, even if the operator recovered from it. */
     @Override
     public void afterTestMethod(TestContext context) {
         if (TestContextAnnotationUtils.hasAnnotation(context.getTestClass(), OperatorTest.class)
@@ -32,7 +32,7 @@ final class OperatorTestLifecycle implements TestExecutionListener {
         }
     }
 
-    /** Most tests leave their resources to the clean-up, and operators need rights for that, too. */
+    /** Most tests leave their resources to the cleanup, for which operators also need permissions. */
     @Override
     public void afterTestClass(TestContext context) {
         Class<?> test = context.getTestClass();

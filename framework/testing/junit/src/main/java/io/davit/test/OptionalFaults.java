@@ -24,7 +24,7 @@ record OptionalFaults(FaultPlan run, boolean endsWithDependents) {
         };
     }
 
-    /** Why a test has no fault of this kind. */
+    /** Returns the reason why a test has no fault of this kind. */
     static String obstacle(OptionalFault kind) {
         return switch (kind) {
             case UNREADABLE_NEIGHBOR -> "the test applies no object of a kind that the operators watch";

@@ -5,9 +5,9 @@ import io.fabric8.kubernetes.api.model.Namespaced;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where an object is, or may be.
+ * A reference to an object, which need not exist.
  *
- * @param namespace null for kinds without namespaces
+ * @param namespace null for cluster-scoped kinds
  */
 record Place(String apiVersion, String kind, @Nullable String namespace, String name) {
 

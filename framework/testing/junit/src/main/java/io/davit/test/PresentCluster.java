@@ -3,7 +3,10 @@ package io.davit.test;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.aop.target.HotSwappableTargetSource;
 
-/** What a test class finds in its {@code @Autowired} fields: the cluster of the class, or of the run of an {@link ExploreFaults} test. */
+/**
+ * The cluster that is injected into {@code @Autowired} fields. It delegates to the test class's cluster, or to that of
+ * the current {@link ExploreFaults} run.
+ */
 final class PresentCluster {
 
     private final TestCluster ofClass;
@@ -14,7 +17,7 @@ final class PresentCluster {
         this.present = new HotSwappableTargetSource(ofClass);
     }
 
-    /** Always the present one, for whoever keeps it. */
+    /** Returns a proxy that always delegates to the current cluster. */
     TestCluster cluster() {
         return ProxyFactory.getProxy(TestCluster.class, present);
     }

@@ -29,15 +29,15 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The status that a controller gives an object when all is well. */
+/** Builds the status that a controller sets on a healthy object. */
 final class PretendedStatus {
 
-    /** From the addresses that are reserved for examples. */
+    /** An address from the range reserved for documentation. */
     private static final String ADDRESS = "192.0.2.1";
 
     private PretendedStatus() {}
 
-    /** Whether the object is ready when its pods are, so that a node makes it so. */
+    /** Returns whether the object's readiness depends on its pods, and so on a node. */
     static boolean isOfPods(HasMetadata object) {
         return object instanceof Deployment
                 || object instanceof StatefulSet

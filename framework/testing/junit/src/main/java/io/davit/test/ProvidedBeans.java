@@ -17,10 +17,12 @@ import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.test.context.bean.override.BeanOverrideHandler;
 import org.springframework.util.ClassUtils;
 
-/** The beans that a test provides, by their names. They stand for the world outside of the application, which stays when that dies. */
+/**
+ * The beans that a test provides, by name. They represent external systems, which survive a crash of the application.
+ */
 record ProvidedBeans(Map<String, Object> byName) implements BeanFactoryPostProcessor {
 
-    /** Those that replace others, such as {@code @TestBean}, and those of configurations in the test or for tests, operators aside. */
+    /** Collects bean overrides such as {@code @TestBean} and the beans of test configurations, except operators. */
     static ProvidedBeans of(Class<?> test, ConfigurableListableBeanFactory beans) {
         Map<String, Object> byName = new LinkedHashMap<>();
         Stream.concat(
@@ -53,7 +55,7 @@ record ProvidedBeans(Map<String, Object> byName) implements BeanFactoryPostProce
                 && !Controller.class.isAssignableFrom(type);
     }
 
-    /** Takes them over into another context, which does not close them. */
+    /** Registers the beans in another context, which does not close them. */
     @Override
     public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {
         byName.forEach((name, bean) -> {

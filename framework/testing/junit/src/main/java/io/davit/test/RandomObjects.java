@@ -16,15 +16,15 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes values that a schema admits.
+ * Generates random values that are valid for a schema.
  *
- * @param given makes the values of some fields, by paths such as {@code spec.schedule}
+ * @param given custom generators by field path, such as {@code spec.schedule}
  */
 record RandomObjects(RandomGenerator random, Map<String, Function<RandomGenerator, ?>> given) {
 
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
-    /** With blanks, signs and letters that careless code takes apart or loses. */
+    /** Includes whitespace, punctuation and non-ASCII characters that careless code splits on or drops. */
     private static final List<String> TEXTS =
             List.of("a", "blue", "two words", "x=1", "a/b:c", "4", "true", "Größe", "船", "-", "a,b;c", "  edges  ");
 

@@ -10,13 +10,13 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a {@code Ready} condition says.
+ * A {@code Ready} condition.
  *
- * @param reason one word; empty where there is none
+ * @param reason one word, or empty
  */
 record ReadyCondition(boolean isTrue, String reason, String message) {
 
-    /** The condition of an object's present generation; what one of an earlier generation says may no longer be true. */
+    /** Returns the condition for the object's current generation, ignoring a stale one. */
     static Optional<ReadyCondition> of(GenericKubernetesResource object) {
         long generation = Objects.requireNonNullElse(object.getMetadata().getGeneration(), 0L);
         return all(object).stream()
@@ -41,7 +41,7 @@ record ReadyCondition(boolean isTrue, String reason, String message) {
         return conditions == null ? List.of() : conditions;
     }
 
-    /** The generation that a condition is about; where nothing tells, it is taken to be up to date. */
+    /** Returns the condition's observed generation. A condition without one counts as current. */
     private static long observed(GenericKubernetesResource object, Map<String, Object> condition) {
         @Nullable Object own = condition.get("observedGeneration");
         @Nullable Object all = object.get("status", "observedGeneration");

@@ -11,10 +11,10 @@ import io.davit.registry.rbac.RightToCreate;
 import java.util.Map;
 import java.util.Set;
 
-/** Decides as the usual one does, and tells what it decided of some accounts. */
+/** An authorizer that delegates, and records the decisions for selected accounts. */
 record RecordingAuthorizer(Authorizer usual, Map<String, AccountRequests> accounts) implements Authorizer {
 
-    /** They ask for what a request needs beside its own verb, and refuse the request without it. */
+    /** These admission checks authorize verbs beyond the request's own, and deny the request without them. */
     private static final Set<Class<?>> STRICT = Set.of(RightToCreate.class, OwnerReferencesPermissionEnforcement.class);
 
     @Override
@@ -27,7 +27,10 @@ record RecordingAuthorizer(Authorizer usual, Map<String, AccountRequests> accoun
         return decision;
     }
 
-    /** Only requests name the version that they speak. Others ask as well: admission for the same request, reviews for nobody. */
+    /**
+     * Only real requests have an API version. Checks without one come from admission for the same request, or from
+     * access reviews.
+     */
     private static void note(AccountRequests requests, Action.OnResource action, boolean allowed) {
         boolean isRequest = !action.version().isEmpty();
         if (allowed && (isRequest || !isAskedBy(Set.of(Reviews.class)))) {

@@ -12,15 +12,17 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Puts refused requests into words: one sentence for all that was refused on a resource. */
+/** Formats denied requests, with one message per resource. */
 final class Refusals {
 
-    /** Nobody should hand out any role there is, or speak for any signer. */
+    /** Verbs that should be granted only for named objects, not for any role or signer. */
     private static final Set<String> OF_ONE_OBJECT = Set.of("bind", "escalate", "approve", "sign");
 
     private Refusals() {}
 
-    /** @throws MissingRights if these operators were refused something since the last call */
+    /**
+     * @throws MissingRights if any request of these operators was denied since the last call
+     */
     static void refuse(RunningOperators operators) {
         List<String> refusals = operators.refusals();
         if (!refusals.isEmpty()) {
@@ -28,7 +30,7 @@ final class Refusals {
         }
     }
 
-    /** What one right would allow. */
+    /** The scope of one missing rule. */
     private record About(
             String group,
             String resource,
@@ -36,7 +38,7 @@ final class Refusals {
             boolean elsewhere,
             @Nullable Caller by) {}
 
-    /** The name of the only object that a right to do this should be for; empty for all. */
+    /** Returns the resource name to which the rule should be restricted, or empty for all. */
     static String onlyFor(Action.OnResource action) {
         return OF_ONE_OBJECT.contains(action.verb()) ? action.name() : "";
     }

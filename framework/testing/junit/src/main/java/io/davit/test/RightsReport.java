@@ -16,7 +16,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 
-/** What all tests of this JVM together say of the rights that authors wrote down: one class may need what another does not. */
+/**
+ * Aggregates the use of declared permissions over all tests in this JVM, since one class may need what another does
+ * not.
+ */
 final class RightsReport {
 
     private static final Logger LOG = LoggerFactory.getLogger(RightsReport.class);
@@ -24,7 +27,7 @@ final class RightsReport {
     private final boolean finds = TestSettings.findsRights();
     private final List<TestedRights> tested = new ArrayList<>();
 
-    /** The rights for the next test class. */
+    /** Returns the permissions for the next test class. */
     synchronized TestedRights begin(ConfigurableListableBeanFactory beans, String watched) {
         FoundRights found = finds ? FoundRights.NONE : RightsFile.read(RightsFile.USUAL);
         TestedRights rights = TestedRights.of(beans, watched, found);
@@ -32,7 +35,7 @@ final class RightsReport {
         return rights;
     }
 
-    /** Whether tests find out what is needed, and operators may do everything meanwhile. */
+    /** Returns whether tests are recording permissions, in which case operators have full access. */
     boolean finds() {
         return finds;
     }
@@ -46,7 +49,7 @@ final class RightsReport {
         }
     }
 
-    /** Once, in a line for each class. */
+    /** Logs the unused permissions, one line per class. */
     private void log() {
         Map<String, List<String>> unused = new LinkedHashMap<>();
         unused().forEach(right -> unused.computeIfAbsent(String.join("; ", right.reasons()), any -> new ArrayList<>())
@@ -60,7 +63,7 @@ final class RightsReport {
         return String.join(", ", right.verbs()) + " " + right.resource();
     }
 
-    /** Brings the file up to date that authors check in. */
+    /** Updates the permissions file that authors commit. */
     private void update() {
         FoundRights before = RightsFile.read(RightsFile.USUAL);
         FoundRights after = before.after(all(TestedRights::told), unused(), all(TestedRights::beyond));
@@ -70,7 +73,7 @@ final class RightsReport {
         }
     }
 
-    /** What stands in an {@code @RbacRule} and no test class needed. */
+    /** Returns the {@code @RbacRule} permissions that no test class used. */
     private List<Right> unused() {
         Map<Right, Set<String>> used = new LinkedHashMap<>();
         for (TestedRights each : tested) {

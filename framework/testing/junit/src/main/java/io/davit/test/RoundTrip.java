@@ -21,9 +21,10 @@ import java.util.random.RandomGenerator;
 import org.springframework.core.GenericTypeResolver;
 
 /**
- * Converts many objects to the other version and back, and fails if anything is lost on the way.
+ * A round-trip test for conversions: converts many objects to the other version and back, and fails if any data is
+ * lost.
  *
- * <p>The objects are made from the schema of their version, the same ones each time. They need no cluster:
+ * <p>The objects are generated deterministically from the schema of their version. No cluster is needed:
  *
  * <pre>{@code
  * @Test void losesNothing() {
@@ -61,7 +62,7 @@ public final class RoundTrip {
     }
 
     /**
-     * Says what a field may be where its schema does not.
+     * Provides a generator for a field whose valid values the schema does not fully describe.
      *
      * @param field its path in both versions, such as {@code spec.schedule}
      */
@@ -113,7 +114,9 @@ public final class RoundTrip {
         }
     }
 
-    /** As the class writes what it reads: a quantity of 1 is a text, and an absent flag is false. */
+    /**
+     * Normalizes an object through its class: a quantity of 1 becomes a string, and an absent boolean becomes false.
+     */
     private JsonNode asWritten(ObjectNode object, Class<?> type) throws JsonProcessingException {
         return mapper.valueToTree(mapper.treeToValue(object, type));
     }

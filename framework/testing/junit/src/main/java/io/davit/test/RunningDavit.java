@@ -33,7 +33,7 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 
-/** An API layer that runs for a test class. Objects are kept in memory and go with it. */
+/** An in-memory API server that runs for one test class. */
 public final class RunningDavit implements AutoCloseable {
 
     private static final String ADMINISTRATOR = "admin";
@@ -70,10 +70,10 @@ public final class RunningDavit implements AutoCloseable {
     }
 
     /**
-     * One whose time somebody else moves.
+     * Starts a server with an externally controlled clock.
      *
-     * @param controllers whether there will be some beside it
-     * @param more further options
+     * @param controllers whether controllers will run against it
+     * @param more customizes the options
      */
     static RunningDavit start(Clock clock, boolean controllers, UnaryOperator<DavitServerOptions> more) {
         return new RunningDavit(Map.of(), controllers, clock, more);
@@ -85,17 +85,17 @@ public final class RunningDavit implements AutoCloseable {
         return new StaticToken(token, new Caller(name, "", groups, Map.of()));
     }
 
-    /** Where the API is reached, such as {@code https://127.0.0.1:40123}. */
+    /** Returns the server's URL, such as {@code https://127.0.0.1:40123}. */
     public URI url() {
         return server.url();
     }
 
-    /** A client of the administrator; it is closed with the API layer. */
+    /** Returns an administrator's client, which is closed with the server. */
     public KubernetesClient client() {
         return client;
     }
 
-    /** A client of that user; it is closed with the API layer. */
+    /** Returns a client for the user, which is closed with the server. */
     public KubernetesClient client(String user) {
         KubernetesClient made =
                 new KubernetesClientBuilder().withConfig(config(user)).build();
@@ -103,7 +103,7 @@ public final class RunningDavit implements AutoCloseable {
         return made;
     }
 
-    /** What a client of that user is configured with, for clients built elsewhere. It has patience with busy machines. */
+    /** Returns the user's client configuration, with timeouts that suit busy machines. */
     public Config config(String user) {
         return new ConfigBuilder(Config.empty())
                 .withConnectionTimeout(PATIENCE)
@@ -130,12 +130,12 @@ public final class RunningDavit implements AutoCloseable {
         return store;
     }
 
-    /** The authority that client certificates are trusted by, for controllers that sign requests. */
+    /** Returns the signer of the client CA, for controllers that sign certificate requests. */
     public Signer signer() {
         return server.options().keyring().signer();
     }
 
-    /** Ends all connections and serves the same objects at the same address again: what clients see when a server restarts. */
+    /** Simulates a restart: closes all connections, then serves the same objects at the same address. */
     public void restart() {
         DavitServerOptions same = server.options().withPort(server.port());
         server.close();

@@ -8,24 +8,24 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** The operators beside a test, as far as it may look at them. */
+/** A test's view of the running operators. */
 interface RunningOperators {
 
-    /** Enough looks at operators for a busy machine. */
+    /** The number of consecutive idle checks that suffices on a busy machine. */
     int LOOKS = 5;
 
-    /** Whether they have seen all changes and have nothing to do. */
+    /** Returns whether the operators have seen all changes and are idle. */
     boolean isQuiet();
 
-    /** How many times in a row they must be found quiet before a test goes on. */
+    /** Returns the number of consecutive idle checks required before a test continues. */
     default int looks() {
         return LOOKS;
     }
 
-    /** Why they have not started yet; empty if nothing is wrong. */
+    /** Returns the error that keeps the operators from starting, if any. */
     Optional<String> problem();
 
-    /** What the last reconcile of this resource did, and why; empty where no operator has seen it. */
+    /** Returns the explanation of the resource's last reconciliation, or empty if there was none. */
     Optional<Explanation> explain(Place resource);
 
     void advance(Duration by);
@@ -40,17 +40,17 @@ interface RunningOperators {
         var _ = request.get();
     }
 
-    /** Asked when a wait has lasted for its whole time: whether it shall go on for once more, now that something was done about it. */
+    /** Called when a wait times out. Returns true if it did something that warrants waiting again. */
     default boolean help() {
         return false;
     }
 
-    /** What they were refused since the last call, and what would allow it; a sentence each. */
+    /** Returns a message for each request denied since the last call, with the rule that would allow it. */
     default List<String> refusals() {
         return List.of();
     }
 
-    /** Which of their rights no request has needed, each with the method that it comes from. */
+    /** Returns the permissions that no request has used, each with the method that it was derived from. */
     default List<String> unusedRights() {
         return List.of();
     }

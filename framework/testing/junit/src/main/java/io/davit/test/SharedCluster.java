@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The cluster that all operator tests of this JVM run against. It starts with the first of them. */
+/** The cluster that all operator tests in this JVM share. It starts with the first test. */
 abstract sealed class SharedCluster implements AutoCloseable permits EmbeddedCluster, GivenCluster, K3sCluster {
 
     private static final Logger LOG = LoggerFactory.getLogger(SharedCluster.class);
@@ -51,7 +51,7 @@ abstract sealed class SharedCluster implements AutoCloseable permits EmbeddedClu
         return settings.k3s() == null ? new EmbeddedCluster(settings) : K3sCluster.start(settings.k3s(), settings);
     }
 
-    /** An administrator's client that knows no classes of custom resources, so that it reads these as they are. */
+    /** Returns an administrator's client without custom resource classes, which therefore drops no fields. */
     synchronized KubernetesClient client() {
         KubernetesClient present = client;
         if (present == null) {
@@ -77,15 +77,15 @@ abstract sealed class SharedCluster implements AutoCloseable permits EmbeddedClu
         }
     }
 
-    /** Tells these of every request of a user; false where the cluster cannot, and only the user's clients know them. */
+    /** Records every request of a user. Returns false if the cluster cannot, so that clients have to observe them. */
     boolean record(String user, AccountRequests requests) {
         return false;
     }
 
-    /** What an administrator's client is configured with. */
+    /** Returns the administrator's client configuration. */
     abstract Config config();
 
-    /** Whether controllers run pods here, so that nobody has to pretend. */
+    /** Returns whether pods run in this cluster, so that their status need not be simulated. */
     abstract boolean runsPods();
 
     /** Whether a controller manager outside this JVM runs: it creates pods and service accounts, and writes the status of workloads. */
@@ -98,12 +98,12 @@ abstract sealed class SharedCluster implements AutoCloseable permits EmbeddedClu
                 != null;
     }
 
-    /** Whether objects go with their owners and namespaces. */
+    /** Returns whether objects are garbage collected with their owners and namespaces. */
     boolean collectsGarbage() {
         return true;
     }
 
-    /** Whether the cluster itself has nothing to do, as far as it can tell. */
+    /** Returns whether the cluster's own controllers are idle, as far as is known. */
     boolean isQuiet() {
         // A remote cluster cannot tell. The round trip gives watch events more time when it is slow.
         client().namespaces().withName("default").get();
@@ -125,12 +125,12 @@ abstract sealed class SharedCluster implements AutoCloseable permits EmbeddedClu
         client().namespaces().withName(namespace).delete();
     }
 
-    /** The time of operators that run beside this cluster; the cluster's own as well, where it can be moved. */
+    /** Returns the operators' clock, which is also the cluster's if that can be advanced. */
     OperatorClock clock() {
         return new OperatorClock(Clock.systemUTC());
     }
 
-    /** What becomes of the operators' rights in all tests together. */
+    /** Returns the permission usage aggregated over all tests. */
     RightsReport rights() {
         return rights;
     }
@@ -139,7 +139,7 @@ abstract sealed class SharedCluster implements AutoCloseable permits EmbeddedClu
         return definitions;
     }
 
-    /** How long a test waits for something. */
+    /** Returns the timeout for waits. */
     Duration timeout() {
         return settings.timeout();
     }

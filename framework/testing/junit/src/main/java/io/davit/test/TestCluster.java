@@ -8,42 +8,47 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * The cluster as a test of operators sees it, at home in one namespace.
+ * The cluster API for operator tests, with a default namespace.
  *
- * <p>An {@link OperatorTest} gets it as a parameter of its methods, or as a field with {@code @Autowired}. Waits end after
- * {@code davit.test.timeout} with an {@link AssertionError} that tells what was there instead.
+ * <p>An {@link OperatorTest} receives it as a method parameter or in an {@code @Autowired} field. Waits time out after
+ * {@code davit.test.timeout} with an {@link AssertionError} that describes the actual state.
  */
 public interface TestCluster {
 
     /**
-     * Applies YAML, or the YAML file of this name beside the test class, such as {@code shop.yaml}. Fields that an earlier call set and this
-     * one does not are removed, as {@code kubectl apply} does.
+     * Applies inline YAML, or a YAML file in the test class's package, such as {@code shop.yaml}. As with {@code
+     * kubectl apply}, fields that an earlier call set and this one omits are removed.
      *
      * @return the first object
      */
     <T extends HasMetadata> T apply(String yaml);
 
-    /** Applies the object. Its status and what the server sets are left out, so it may be a changed copy of one that was read. */
+    /**
+     * Applies the object. Its status and server-set fields are omitted, so it may be a modified copy of one that was
+     * read.
+     */
     <T extends HasMetadata> T apply(T object);
 
-    /** Asks for the object's deletion; {@link #awaitGone} waits for it. It may be gone already. */
+    /** Requests the object's deletion without waiting; see {@link #awaitGone}. Succeeds if it is already deleted. */
     void delete(HasMetadata object);
 
-    /** The object, which must exist. */
+    /** Returns the object, which must exist. */
     <T extends HasMetadata> T get(Class<T> kind, String name);
 
     <T extends HasMetadata> Optional<T> find(Class<T> kind, String name);
 
-    /** All objects of the kind in this namespace, or in the cluster if the kind has no namespaces; sorted by name. */
+    /**
+     * Returns all objects of the kind in this namespace, or in the cluster for a cluster-scoped kind, sorted by name.
+     */
     <T extends HasMetadata> List<T> list(Class<T> kind);
 
-    /** Waits until the object is ready in its present generation, and returns it as it is then. */
+    /** Waits until the object's current generation is ready, and returns its latest state. */
     <T extends HasMetadata> T awaitReady(T object);
 
     /**
-     * Waits until the object is not ready for this reason, such as {@code Missing}.
+     * Waits until the object is not ready with the given reason, such as {@code Missing}.
      *
-     * @return its {@code Ready} condition, whose message tells more
+     * @return its {@code Ready} condition, whose message has the details
      */
     Condition awaitReason(HasMetadata object, String reason);
 
@@ -52,37 +57,40 @@ public interface TestCluster {
         return await(kind, name, any -> true);
     }
 
-    /** Waits until the object exists and the condition holds. An exception, such as for a status that is not there yet, counts as no. */
+    /**
+     * Waits until the object exists and satisfies the predicate. An exception from the predicate, for example because
+     * the status is still null, counts as false.
+     */
     <T extends HasMetadata> T await(Class<T> kind, String name, Predicate<T> until);
 
-    /** Waits until the object does not exist any more. */
+    /** Waits until the object no longer exists. */
     void awaitGone(HasMetadata object);
 
-    /** Waits until the operators have seen every change and have nothing more to do. */
+    /** Waits until the operators have seen every change and are idle. */
     void awaitQuiet();
 
     /**
-     * Plays the controller that an API layer alone lacks: waits until the operators have made the object, and sets the status of a ready
-     * Deployment, a complete Job, a running Pod. In a cluster with controllers it waits for theirs; if that cluster has no
-     * nodes, it reports the pods of the workload as ready or succeeded meanwhile.
+     * Simulates a missing built-in controller: waits until the operators have created the object, then sets the status
+     * of a ready Deployment, a complete Job or a running Pod. If the cluster has controllers, it waits for them
+     * instead; if that cluster has no nodes, it reports the workload's pods as ready or succeeded meanwhile.
      */
     <T extends HasMetadata> T pretendReady(Class<T> kind, String name);
 
     /**
-     * Moves the time on, and lets happen what is due by then: in operators, and, where the cluster runs in this JVM, in the API layer,
-     * controllers and simulated nodes too. It never goes back, and the tests that follow share it.
+     * Advances the clock and runs whatever becomes due in the operators and, if the cluster runs in this JVM, in the
+     * API server, controllers and simulated nodes. The clock never goes back, and later tests share it.
      */
     void advance(Duration by);
 
     /**
-     * The rights that the operators have and have not needed so far, such as {@code delete secrets (Schemas.login)}. After all tests of a class, an
-     * empty list proves that its chart grants no more than is needed.
+     * Returns the permissions that the operators have not used so far, such as {@code delete secrets (Schemas.login)}.
+     * If the list is empty after all tests of a class, the chart grants no more than is needed.
      */
     List<String> unusedRights();
 
-    /** The same cluster, at home in another namespace. */
+    /** Returns a view of the same cluster with another default namespace. */
     TestCluster in(String namespace);
 
-    /** The name of this namespace. */
+    /** Returns the default namespace. */
     String namespace();
 }

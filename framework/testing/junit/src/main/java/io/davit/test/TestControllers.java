@@ -6,34 +6,35 @@ import io.fabric8.kubernetes.client.Config;
 import java.util.ServiceLoader;
 
 /**
- * Controllers that run beside the API layer of {@link OperatorTest}s, such as a garbage collector.
+ * An SPI for controllers that run with the API server of {@link OperatorTest}s, such as a garbage collector.
  *
- * <p>Implementations are found with {@link ServiceLoader}. The dependency {@code io.davit:davit-operator-test} brings Davit's own.
+ * <p>Implementations are loaded with {@link ServiceLoader}. The dependency {@code io.davit:davit-operator-test}
+ * provides Davit's own.
  */
 public interface TestControllers {
 
     /**
-     * Starts them, once for all tests of the JVM.
+     * Starts the controllers, once for all tests in the JVM.
      *
-     * @param administrator what a client that may do everything is configured with
-     * @param nodes which to simulate, so that Deployments become available and Jobs complete
-     * @param clock the cluster's time, which tests move
+     * @param administrator a client configuration with full access
+     * @param nodes the nodes to simulate, so that Deployments become available and Jobs complete
+     * @param clock the cluster's clock, which tests advance
      */
     Running start(Config administrator, TestNodes nodes, OperatorClock clock);
 
     /**
-     * The same where certificates can be signed.
+     * Starts the controllers, including those that sign certificates.
      *
-     * @param signer the authority that the API layer trusts
+     * @param signer signs with the CA that the API server trusts
      */
     default Running start(Config administrator, TestNodes nodes, OperatorClock clock, Signer signer) {
         return start(administrator, nodes, clock);
     }
 
-    /** They run until they are closed. */
+    /** The running controllers. Closing stops them. */
     interface Running extends AutoCloseable {
 
-        /** Whether they have nothing to do until something changes. */
+        /** Returns whether the controllers are idle. */
         boolean isQuiet();
 
         @Override

@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The definitions of custom resources that operator tests brought into their cluster. */
+/** The CRDs that operator tests have installed in their cluster. */
 final class TestDefinitions {
 
     private static final Logger LOG = LoggerFactory.getLogger(TestDefinitions.class);
@@ -25,9 +25,9 @@ final class TestDefinitions {
     private final Set<String> made = new HashSet<>();
 
     /**
-     * Makes the definitions of these kinds, or brings those of an earlier test run up to date.
+     * Installs the CRDs of these kinds, or updates those from an earlier test run.
      *
-     * @throws IllegalStateException if somebody else's definition is there and differs: others may depend on it
+     * @throws IllegalStateException if a different CRD was installed by someone else, since others may depend on it
      */
     synchronized void install(Collection<? extends Class<?>> kinds, KubernetesClient client) {
         for (CustomResourceDefinition wanted : Definitions.of(kinds)) {
@@ -39,7 +39,7 @@ final class TestDefinitions {
         }
     }
 
-    /** Makes those definitions that the cluster lacks: of kinds that other people's operators serve. */
+    /** Installs the CRDs of third-party kinds that the cluster lacks. */
     synchronized void installMissing(Collection<? extends Class<?>> kinds, KubernetesClient client) {
         for (CustomResourceDefinition wanted : Definitions.of(kinds)) {
             if (client.resource(wanted).get() == null) {
@@ -70,7 +70,7 @@ final class TestDefinitions {
         definition.waitUntilCondition(TestDefinitions::isEstablished, 10, TimeUnit.SECONDS);
     }
 
-    /** The kinds that are defined, as places without names. */
+    /** Returns the installed kinds, as references without names. */
     synchronized List<Place> kinds() {
         return installed.values().stream().map(TestDefinitions::kind).toList();
     }
@@ -113,7 +113,7 @@ final class TestDefinitions {
                                 && each.getStatus().equals("True"));
     }
 
-    /** Deletes the definitions that were not there before, except those that somebody uses by now. */
+    /** Deletes the CRDs that the tests installed, except those that are now in use. */
     synchronized void remove(KubernetesClient client) {
         installed.forEach((name, definition) -> {
             if (made.contains(name) && isUnused(kind(definition), client)) {

@@ -18,8 +18,8 @@ import org.springframework.context.event.ContextClosedEvent;
 /**
  * The namespace of a test class.
  *
- * <p>It is there before the operators start, with the definitions of their resources. It goes, with all that the test made, before they stop,
- * since finalizers are theirs to handle.
+ * <p>It is created, along with the CRDs, before the operators start. It is deleted, along with the test's objects,
+ * before they stop, so that they can handle finalizers.
  */
 final class TestNamespace implements SmartLifecycle, ApplicationListener<ContextClosedEvent>, DisposableBean {
 
@@ -39,14 +39,14 @@ final class TestNamespace implements SmartLifecycle, ApplicationListener<Context
         this.account = account;
     }
 
-    /** {@code webpagestest-1f3a9c} for {@code WebPagesTest}; another one each time. */
+    /** Returns a unique name, such as {@code webpagestest-1f3a9c} for {@code WebPagesTest}. */
     static String nameFor(Class<?> test) {
         String words = test.getSimpleName().toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "");
         return words.substring(0, Math.min(words.length(), LONGEST_PREFIX)) + "-"
                 + UUID.randomUUID().toString().substring(0, 6);
     }
 
-    /** Before everything that leaves its phase as it is. */
+    /** Starts before all beans that use the default phase. */
     @Override
     public int getPhase() {
         return Integer.MIN_VALUE;
@@ -104,7 +104,7 @@ final class TestNamespace implements SmartLifecycle, ApplicationListener<Context
         remove();
     }
 
-    /** Comes without the event where the application did not start. */
+    /** Called without a {@code ContextClosedEvent} if the application failed to start. */
     @Override
     public void destroy() {
         remove();
@@ -118,14 +118,16 @@ final class TestNamespace implements SmartLifecycle, ApplicationListener<Context
         }
     }
 
-    /** Notes what the operators were refused in a clean-up; null if nothing. */
+    /** Stores the denied requests of a cleanup, which are null if there were none. */
     void keep(@Nullable MissingRights refused) {
         if (refusal == null) {
             refusal = refused;
         }
     }
 
-    /** @throws MissingRights if the operators were refused something in a clean-up */
+    /**
+     * @throws MissingRights if an operator request was denied during a cleanup
+     */
     void refuse() {
         MissingRights refused = refusal;
         if (refused != null) {

@@ -5,10 +5,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * The nodes that tests want simulated.
+ * The nodes to simulate in tests.
  *
- * @param count how many, all alike; 0 for none
- * @param manifests which ones, as {@code v1} Nodes in YAML; empty where their number is all that is wanted
+ * @param count the number of identical nodes, or 0 for none
+ * @param manifests {@code v1} Nodes in YAML, or empty if only the count is given
  */
 public record TestNodes(int count, String manifests) {
 
@@ -18,7 +18,7 @@ public record TestNodes(int count, String manifests) {
         return count == 0 && manifests.isEmpty();
     }
 
-    /** A number, or the name of a file with manifests. */
+    /** Parses a number or the name of a manifest file. */
     static TestNodes of(String value) {
         if (value.matches("[0-9]{1,3}")) {
             return new TestNodes(Integer.parseInt(value), "");

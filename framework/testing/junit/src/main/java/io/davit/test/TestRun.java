@@ -3,12 +3,12 @@ package io.davit.test;
 import java.time.Duration;
 
 /**
- * What surrounds the tests of one class.
+ * The context of one test class.
  *
  * @param test the class
- * @param runsPods whether nobody has to pretend that pods run
- * @param collectsGarbage whether objects go with their owners and namespaces
- * @param timeout how long to wait for anything
+ * @param runsPods whether pods run in the cluster
+ * @param collectsGarbage whether objects are garbage collected with their owners and namespaces
+ * @param timeout the timeout for waits
  */
 record TestRun(
         Class<?> test,

@@ -10,14 +10,17 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What tests of operators run against, from system properties or environment variables such as {@code DAVIT_TEST_KUBECONFIG}.
+ * The settings of operator tests, from system properties or environment variables such as {@code
+ * DAVIT_TEST_KUBECONFIG}.
  *
- * @param kubeconfig {@code davit.test.kubeconfig}: a cluster that is there; null for an API layer in this JVM
- * @param k3s {@code davit.test.k3s}: an image such as {@code rancher/k3s:v1.35.1-k3s1} to start with Testcontainers; null for none
- * @param nodes {@code davit.test.nodes}: how many nodes to simulate in this JVM, or a file that describes them, so that Deployments become
- *     available and Jobs complete
- * @param timeout {@code davit.test.timeout}: how long a test waits for something, such as {@code 30s}
- * @param webhooks {@code davit.test.webhook-address}: where the API server reaches this JVM; null for {@code none}, which disables webhooks
+ * @param kubeconfig {@code davit.test.kubeconfig}: an existing cluster, or null for an API server in this JVM
+ * @param k3s {@code davit.test.k3s}: an image such as {@code rancher/k3s:v1.35.1-k3s1} to start with Testcontainers, or
+ *     null
+ * @param nodes {@code davit.test.nodes}: the number of nodes to simulate in this JVM, or a file that describes them, so
+ *     that Deployments become available and Jobs complete
+ * @param timeout {@code davit.test.timeout}: the timeout for waits, such as {@code 30s}
+ * @param webhooks {@code davit.test.webhook-address}: where the API server reaches this JVM; null for {@code none},
+ *     which disables webhooks
  */
 record TestSettings(
         @Nullable Path kubeconfig,
@@ -38,12 +41,12 @@ record TestSettings(
         return from(System::getProperty, System::getenv);
     }
 
-    /** The image alone, without a judgement of the rest. */
+    /** Returns the k3s image without validating the other settings. */
     static @Nullable String k3sImage() {
         return setting(K3S, System::getProperty, System::getenv).orElse(null);
     }
 
-    /** Whether tests find out which rights the operators need, rather than hold them to those that they have. */
+    /** Returns whether tests record the operators' permissions instead of enforcing them. */
     static boolean findsRights() {
         Optional<String> mode = setting(RIGHTS, System::getProperty, System::getenv);
         if (mode.isPresent() && !mode.get().equals("update")) {
@@ -118,7 +121,7 @@ record TestSettings(
                 return duration;
             }
         } catch (DateTimeParseException e) {
-            // told below
+            // reported below
         }
         throw new IllegalArgumentException("%s is '%s': expected a duration such as 30s or 2m".formatted(TIMEOUT, value));
     }

@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.util.ClassUtils;
 
-/** The rights of the operators that a test class runs, and what requests made of them. */
+/** The permissions of a test class's operators, and how requests used them. */
 final class TestedRights {
 
     private static final Logger LOG = LoggerFactory.getLogger(TestedRights.class);
@@ -38,7 +38,7 @@ final class TestedRights {
 
     private static final String WEBHOOKS = "io.davit.webhook.boot.WebhookAutoConfiguration";
 
-    /** Outside of a pod, the application makes what a chart has ready for it. */
+    /** Outside a pod, the application itself creates the objects that its chart would provide. */
     private static final List<Right> REGISTRATION = List.of(
             registering(
                     "admissionregistration.k8s.io",
@@ -76,10 +76,10 @@ final class TestedRights {
     }
 
     /**
-     * Those of an application.
+     * Computes the permissions of an application.
      *
      * @param watched the only namespace that the operators watch
-     * @param found what earlier tests found out, and the chart follows
+     * @param found the permissions recorded by earlier tests, which the chart follows
      */
     static TestedRights of(ConfigurableListableBeanFactory beans, String watched, FoundRights found) {
         List<Class<?>> classes = new ArrayList<>();
@@ -105,12 +105,12 @@ final class TestedRights {
                 String.join("; ", right.reasons()));
     }
 
-    /** What the chart would grant, one by one. */
+    /** Returns the permissions that the chart would grant, unmerged. */
     List<Right> granted() {
         return granted;
     }
 
-    /** The same with what the chart's templates grant to applications that answer webhooks. */
+    /** Returns the granted permissions plus those that the chart's templates add for webhooks. */
     List<Right> forAccount() {
         return granted.isEmpty() || !ClassUtils.isPresent(WEBHOOKS, TestedRights.class.getClassLoader())
                 ? granted
@@ -121,7 +121,7 @@ final class TestedRights {
         return new Right(Scope.CLUSTER, group, resource, List.of(), List.of(verbs), Set.of("webhooks"));
     }
 
-    /** What the classes ask for, one by one. */
+    /** Returns the permissions that the classes declare, unmerged. */
     List<Right> told() {
         return told;
     }
@@ -131,11 +131,11 @@ final class TestedRights {
     }
 
     /**
-     * What sees the requests of the operators' clients.
+     * Returns the interceptor that observes the operators' requests.
      *
-     * @param test the class, whose own requests are told apart, too
-     * @param base the path of the API server's URL
-     * @param decides whether nobody else says what was allowed
+     * @param test the test class, whose own requests are recognized too
+     * @param base the path prefix of the API server's URL
+     * @param decides whether this is the only source of authorization results
      */
     Interceptor observer(Class<?> test, String base, boolean decides) {
         seesOnlyRequests = decides;
@@ -150,12 +150,12 @@ final class TestedRights {
         return Optional.ofNullable(type.getProtectionDomain().getCodeSource());
     }
 
-    /** What the operators were refused since the last call, with what would allow it; a sentence each. */
+    /** Returns a message for each request denied since the last call, with the rule that would allow it. */
     List<String> refusals() {
         return Refusals.describe(requests, () -> Remedy.in(classes), namespace);
     }
 
-    /** What no request has needed of the rights that were granted, one by one. */
+    /** Returns the granted permissions that no request has used. */
     List<Right> unused() {
         Map<Boolean, List<Right>> byUnknown = requests.unused().stream()
                 .flatMap(each -> Stream.ofNullable(held.get(each.held())).map(right -> right.only(each.verbs())))
@@ -173,7 +173,7 @@ final class TestedRights {
         return right.resource().endsWith("/finalizers") || !Collections.disjoint(right.verbs(), CHECKED_IN_ADMISSION);
     }
 
-    /** What requests took beside the rights that were granted. */
+    /** Returns the permissions that requests needed but were not granted. */
     List<Right> beyond() {
         return requests.beyond().stream().map(this::right).toList();
     }

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Reads objects, and does not read them again until something is written to the cluster. */
+/** Caches objects until the next write to the cluster. */
 final class UnchangedObjects {
 
     private final SharedCluster cluster;

@@ -21,7 +21,8 @@ import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What is wrong with a custom resource by the constraints on its class, in the words of the API server, and without one:
+ * Validates a custom resource against the constraints on its class without a cluster, and returns the API server's
+ * messages:
  *
  * <pre>{@code
  * assertThat(Violations.of(page)).containsExactly("spec.html: Invalid value: \"\": must not be blank");
@@ -33,7 +34,10 @@ public final class Violations {
 
     private Violations() {}
 
-    /** What the schema and its rules refuse; if they refuse nothing, what the operator's webhook does. */
+    /**
+     * Returns the violations of the schema and its CEL rules or, if there are none, those that the operator's webhook
+     * reports.
+     */
     public static List<String> of(CustomResource<?, ?> resource) {
         Schema schema = schema(resource.getClass());
         ObjectNode object = json(resource);
@@ -61,7 +65,7 @@ public final class Violations {
                 .getOpenAPIV3Schema()));
     }
 
-    /** From the tree of clients to that of the server. */
+    /** Converts from the client's Jackson tree to the server's. */
     private static ObjectNode json(Object value) {
         try {
             return Json.parseObject(MAPPER.writeValueAsBytes(value));
@@ -70,7 +74,7 @@ public final class Violations {
         }
     }
 
-    /** An application without a validator has none that its webhook could ask. */
+    /** Without a validator, the application's webhook checks no constraints. */
     private static Constraints constraints() {
         try {
             return new JakartaConstraints(

@@ -11,7 +11,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/** Waits for what a test expects, and tells what was there instead. */
+/** Waits for a test's expectations, and reports the actual state on timeout. */
 final class Waits {
 
     private static final int FIRST_PAUSE = 2;
@@ -27,9 +27,9 @@ final class Waits {
     }
 
     /**
-     * Watches the object until the expectation is met, and returns it as it is then.
+     * Watches the object until the expectation is met, and returns its latest state.
      *
-     * @param otherwise completes the sentence "WebPage hello …" when it is not, such as {@code is not ready}
+     * @param otherwise completes the failure message "WebPage hello …", such as {@code is not ready}
      */
     @Nullable
     GenericKubernetesResource until(Place place, Expectation expectation, String otherwise) {
@@ -62,7 +62,7 @@ final class Waits {
         }
     }
 
-    /** For a moment only: the operators may be refused something, and then the rest of the time is wasted. */
+    /** Waits only briefly, so that a denied operator request fails the test without using up the timeout. */
     private static <T> Optional<T> await(CompletableFuture<T> met) {
         try {
             return Optional.of(met.get(GLANCE, TimeUnit.MILLISECONDS));
@@ -76,12 +76,14 @@ final class Waits {
         }
     }
 
-    /** There is nothing to watch here: whether somebody still works is only to be asked. */
+    /** Polls, because idleness cannot be watched. */
     void untilQuiet() {
         untilQuiet(run.operators().looks());
     }
 
-    /** @param looks how many times in a row nobody may be found working */
+    /**
+     * @param looks the required number of consecutive idle checks
+     */
     void untilQuiet(int looks) {
         long began = System.nanoTime();
         int times = 1;

@@ -1,4 +1,4 @@
-/** JUnit support: the API layer in this JVM, with a client that speaks to it over HTTPS. */
+/** JUnit support for testing against an API server in this JVM, over HTTPS. */
 @NullMarked
 package io.davit.test;
 

@@ -2,12 +2,12 @@ package io.davit.cel.check;
 
 import dev.cel.common.CelAbstractSyntaxTree;
 
-/** What became of an expression's text. */
+/** The result of parsing and type-checking an expression. */
 public sealed interface Checked {
 
-    /** It is well-formed and its types fit. */
+    /** The expression is valid. */
     record Well(CelAbstractSyntaxTree ast) implements Checked {}
 
-    /** Its faults, each with the line it is in and a mark below the place. */
+    /** The errors, each with a source snippet and a caret. */
     record Faulty(String message) implements Checked {}
 }

@@ -26,8 +26,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Parses and checks. One parser serves everybody; a checker is made for each expression, of only what the expression names, so that
- * neither big libraries nor big schemas cost anything.
+ * Parses and type-checks expressions. The parser is shared. A checker is built per expression from only the names that
+ * it uses, so large libraries and schemas add no cost.
  */
 public final class Checker {
 
@@ -78,9 +78,9 @@ public final class Checker {
     private Checker() {}
 
     /**
-     * Checks an expression that may name these variables and call these functions.
+     * Checks an expression against the given variables and functions.
      *
-     * @param patches whether it may make objects of the types that patches are made of
+     * @param patches whether it may construct patch types
      * @param binds whether it may use {@code cel.bind}
      */
     public static Checked check(

@@ -4,7 +4,7 @@ import dev.cel.common.types.CelType;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What checking and estimating an expression need to know of the type that a variable was declared with. */
+/** The view of a variable's declared type that type checking and cost estimation need. */
 public interface DeclaredType {
 
     CelType celType();
@@ -17,17 +17,20 @@ public interface DeclaredType {
     @Nullable
     DeclaredType key();
 
-    /** Of a list's elements, of a map's values, of what is in an optional. */
+    /** Returns the element type of a list, or the value type of a map or optional. */
     @Nullable
     DeclaredType element();
 
     /** The fields that expressions may name, by their escaped names. */
     Map<String, ? extends DeclaredType> fields();
 
-    /** The field with a name as it is written in an expression, where a keyword may stand without escaping. */
+    /** Returns the field for an identifier in an expression, where reserved words need not be escaped. */
     @Nullable
     DeclaredType field(String identifier);
 
-    /** How many elements, entries or characters a value may have; 0 for what has none, {@link Long#MAX_VALUE} for no bound. */
+    /**
+     * Returns the maximum number of elements, entries or characters: 0 for unsized types, {@link Long#MAX_VALUE} if
+     * unbounded.
+     */
     long maxElements();
 }

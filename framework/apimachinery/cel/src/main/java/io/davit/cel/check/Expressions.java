@@ -7,12 +7,12 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** Goes through expressions. */
+/** Traverses expression trees. */
 public final class Expressions {
 
     private Expressions() {}
 
-    /** Shows every part of an expression, without order, however deep it is. */
+    /** Visits every node of an expression of any depth, in no particular order. */
     public static void visit(CelExpr root, Consumer<CelExpr> visitor) {
         Deque<CelExpr> open = new ArrayDeque<>();
         open.push(root);
@@ -47,7 +47,7 @@ public final class Expressions {
         }
     }
 
-    /** The numbers below zero that an expression spells out, by their ids. */
+    /** Returns the IDs of the negative number literals in an expression. */
     static Set<Long> negativeNumbers(CelExpr root) {
         Set<Long> negative = new HashSet<>();
         visit(root, expr -> {

@@ -13,10 +13,10 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Faults as cel-go tells them: by place, each with its line and a mark. */
+/** Formats compile errors as cel-go does: sorted by position, each with a source snippet and a caret. */
 final class Faults {
 
-    /** A fault; lines begin with 1, columns with 0, and both are -1 for a fault of the whole. */
+    /** An error. Lines start at 1 and columns at 0; both are -1 if there is no position. */
     private record Fault(int line, int column, String message) {}
 
     private static final int MOST = 100;
@@ -46,7 +46,7 @@ final class Faults {
         for (CelIssue issue : issues) {
             String message = issue.getMessage().replace("%%", "%");
             if (DEPTH.matcher(message).matches()) {
-                // there are two ways of being too deep, and upstream tells them apart
+                // cel-go has different messages for the two depth limits
                 String limit = DEPTH.matcher(message).replaceAll("expression recursion limit exceeded: $1");
                 faults.add(new Fault(-1, -1, nested() ? limit : "max recursion depth exceeded"));
                 continue;
@@ -73,7 +73,7 @@ final class Faults {
         }
     }
 
-    /** Where an expression could go on with any operator, Go names only what could come after it. */
+    /** If any operator could follow, cel-go lists only the tokens that could end the expression. */
     private static String expecting(String message) {
         int open = message.indexOf(" expecting {");
         if (!message.startsWith("mismatched input") || open < 0 || !message.endsWith("}")) {
@@ -92,7 +92,7 @@ final class Faults {
         return message.substring(0, open) + " expecting " + (expected.size() == 1 ? left : "{" + left + "}");
     }
 
-    /** Whether it is brackets that are too deep, rather than a chain that is too long. */
+    /** Returns whether the depth limit was exceeded by nested brackets rather than by a long chain. */
     private boolean nested() {
         int depth = 0;
         int deepest = 0;
@@ -144,7 +144,7 @@ final class Faults {
         return text.substring(Math.min(offset + Math.max(0, location.getColumn()), text.length()));
     }
 
-    /** The expression that faults will be told of. */
+    /** Sets the expression to which errors refer. */
     void expect(CelExpr root) {
         negative = Expressions.negativeNumbers(root);
     }
@@ -181,7 +181,7 @@ final class Faults {
         }
     }
 
-    /** Nobody looks into an object whose type there is not. */
+    /** Errors inside an object of an unknown type are suppressed. */
     private static Set<Long> withinUnknownTypes(Collection<CelIssue> issues, CelExpr root) {
         Set<Long> unknown = new HashSet<>();
         for (CelIssue issue : issues) {
@@ -201,7 +201,7 @@ final class Faults {
         return within;
     }
 
-    /** Of {@code &&} and {@code ||} each side is told of alone. */
+    /** Reports each operand of {@code &&} and {@code ||} separately. */
     private void addSides(CelIssue issue, String message, CelExpr root, CelSource source) {
         CelExpr call = find(root, issue.getExprId());
         if (call == null) {
@@ -226,7 +226,7 @@ final class Faults {
         add(negative.contains(id) ? beforeSign(location) : location, message);
     }
 
-    /** Numbers below zero, which begin with their sign. */
+    /** Negative literals, whose position is that of their sign. */
     private Set<Long> negative = Set.of();
 
     private void add(CelIssue issue, String message) {

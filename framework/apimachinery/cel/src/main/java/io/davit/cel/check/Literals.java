@@ -19,8 +19,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an expression spells out must be such that it can work, or it is refused before it can fail: durations, timestamps, patterns and
- * formats are valid, and lists and maps are of one type, but for the values of a format.
+ * Validates literals at compile time: durations, timestamps, regular expressions and format strings must be valid, and
+ * lists and maps must be homogeneous, except for format arguments.
  */
 final class Literals {
 
@@ -62,7 +62,7 @@ final class Literals {
             case LIST -> checkList(expr);
             case MAP -> checkMap(expr);
             default -> {
-                // nothing is spelled out
+                // not a literal
             }
         }
     }
@@ -127,7 +127,7 @@ final class Literals {
         }
     }
 
-    /** The part of a value that a clause cannot show. */
+    /** Returns the part of a value that a format clause does not support. */
     private @Nullable CelExpr unfit(char kind, CelExpr value) {
         if (!TextFormat.fits(kind, ast.getTypeOrThrow(value.id()))) {
             return value;

@@ -10,7 +10,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * The macro {@code has}, and those that Kubernetes knows beyond the language's own: those with two variables, those of optionals, and sorting by a key.
+ * The {@code has} macro and the extension macros that Kubernetes enables: two-variable comprehensions, optionals and
+ * {@code sortBy}.
  *
  * @see <a href="https://kubernetes.io/docs/reference/using-api/cel/">CEL in Kubernetes</a>
  */
@@ -37,7 +38,7 @@ final class Macros {
                     "optFlatMap", 2, (make, target, args) -> withValue(make, target, args, "optFlatMap")),
             CelMacro.newReceiverMacro("sortBy", 2, Macros::sorted));
 
-    /** {@code cel.bind(name, value, expression)}, which only expressions about devices have. */
+    /** {@code cel.bind(name, value, expression)}, which only device selectors have. */
     static final CelMacro BIND = CelMacro.newReceiverMacro("bind", 3, Macros::bind);
 
     private Macros() {}
@@ -121,7 +122,7 @@ final class Macros {
                 transform -> make.newGlobalCall("cel.@mapInsert", accumulator(make), transform));
     }
 
-    /** The last argument is what is collected; one before it, after the variables, tells of which. */
+    /** The last argument is the transform. An optional argument before it, after the variables, is the filter. */
     private static Optional<CelExpr> collecting(
             CelMacroExprFactory make,
             CelExpr target,

@@ -15,12 +15,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** The objects that one expression meets, found as it goes from field to field: a schema's other objects are never looked at. */
-// used by one check in one thread, so that what grows is seen by nobody else
+/**
+ * Resolves the object types of one expression lazily, as it selects fields, so that the rest of a schema is never
+ * visited.
+ */
+// confined to one check in one thread
 @SuppressWarnings("Immutable")
 final class ObjectTypes implements CelTypeProvider {
 
-    /** What a field of an operation has that there is none of. */
+    /** The type of an unknown field of a JSON patch operation. */
     private static final CelType NAMELESS = OpaqueType.create("");
 
     private final boolean patches;
@@ -28,7 +31,7 @@ final class ObjectTypes implements CelTypeProvider {
     private final Set<String> names = new HashSet<>();
 
     /**
-     * @param patches whether there are the types that patches are made of
+     * @param patches whether to provide the patch types
      */
     ObjectTypes(boolean patches) {
         this.patches = patches;
@@ -46,7 +49,7 @@ final class ObjectTypes implements CelTypeProvider {
         }
     }
 
-    /** Adds a name of a field that the expression uses: an apply configuration has whatever fields are asked for. */
+    /** Registers a field name that the expression uses. An apply configuration has any field that is requested. */
     void name(String field) {
         names.add(field);
     }
@@ -83,7 +86,7 @@ final class ObjectTypes implements CelTypeProvider {
         ImmutableSet.Builder<String> all = ImmutableSet.builder();
         for (String name : type.fields().keySet()) {
             all.add(name);
-            // a keyword may stand after a dot as it is
+            // a reserved word may follow a dot unescaped
             if (name.startsWith("__") && name.endsWith("__") && name.length() > 4) {
                 all.add(name.substring(2, name.length() - 2));
             }

@@ -5,12 +5,12 @@ import dev.cel.common.types.CelType;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Types in the words of messages, which are cel-go's. */
+/** Formats type names as cel-go does in messages. */
 public final class TypeNames {
 
     private TypeNames() {}
 
-    /** As the checker's faults name them. */
+    /** Returns the name used in type-check errors. */
     public static String format(CelType type) {
         String name = switch (type.kind()) {
             case TIMESTAMP -> "timestamp";

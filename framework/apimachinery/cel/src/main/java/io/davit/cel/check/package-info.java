@@ -1,4 +1,4 @@
-/** Parses expressions and checks their types with dev.cel, and tells their faults in the words of cel-go. */
+/** Parses and type-checks expressions with dev.cel, and reports errors with cel-go's messages. */
 @NullMarked
 package io.davit.cel.check;
 

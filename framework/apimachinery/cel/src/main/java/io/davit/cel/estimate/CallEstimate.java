@@ -3,9 +3,9 @@ package io.davit.cel.estimate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a call may cost without its arguments.
+ * The estimated cost of a call, excluding its arguments.
  *
- * @param size of the result, where it has one that can be told
+ * @param size the estimated size of the result, if known
  */
 record CallEstimate(Range cost, @Nullable Range size) {
 

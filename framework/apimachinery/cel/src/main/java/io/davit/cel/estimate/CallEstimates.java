@@ -10,7 +10,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What calls of libraries may cost, as Kubernetes and cel-go's extensions estimate it. Any change breaks definitions that were accepted.
+ * Cost estimates for library calls, matching Kubernetes and cel-go's extensions. Any change could reject CRDs that were
+ * accepted before.
  *
  * @see <a href="https://kubernetes.io/docs/reference/using-api/cel/#resource-constraints">Resource constraints</a>
  */
@@ -26,13 +27,13 @@ final class CallEstimates {
     private final Function<List<String>, @Nullable Range> sizes;
 
     /**
-     * @param sizes of what a path leads to; null when it cannot be told
+     * @param sizes returns the size of the value at a path, or null if it is unknown
      */
     CallEstimates(Function<List<String>, @Nullable Range> sizes) {
         this.sizes = sizes;
     }
 
-    /** Null for what the language itself counts. */
+    /** Returns null for CEL's standard functions. */
     @Nullable
     CallEstimate of(String function, String overload, @Nullable Node target, List<Node> args) {
         CallEstimate extension = ofExtension(overload, target, args);
@@ -101,7 +102,7 @@ final class CallEstimates {
         return new CallEstimate(size.times(factor).plus(Range.ONE).plus(Range.of(LIST)), size);
     }
 
-    /** A number that is spelled out. */
+    /** Returns the value of an integer literal, or the default. */
     private static long number(Node node, long otherwise) {
         CelExpr expr = node.expr();
         return expr != null
@@ -301,7 +302,7 @@ final class CallEstimates {
                     "kubernetes.authorization.Decision" -> CallEstimate.of(1);
             case "kubernetes.NamedFormat" -> CallEstimate.of(new Range(1, LONGEST_FORMAT).times(TRAVERSAL));
             case "kubernetes.URL" -> {
-                // of both sides upstream looks at the right one
+                // Kubernetes uses only the size of the right operand
                 Range size = right.size() == null ? Range.ONE : right.size();
                 yield CallEstimate.of(new Range(1, size.max()).times(TRAVERSAL));
             }

@@ -19,8 +19,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Estimates what an expression may cost, as cel-go does it: every step has a price, what goes over strings or lists costs by the sizes
- * that the types of variables allow, and a macro costs its step as often as its range has elements.
+ * Estimates the cost of an expression statically, as cel-go does. Each step has a fixed cost, string and list
+ * operations scale with the declared size bounds, and a comprehension costs its body times the size of its range.
  */
 public final class CostEstimator {
 
@@ -46,7 +46,9 @@ public final class CostEstimator {
 
     private final CelAbstractSyntaxTree ast;
     private final Map<String, ? extends DeclaredType> variables;
-    /** Upstream sizes whatever begins with no variable as if it were the first one: names of types, and elements of what has no path. */
+    /**
+     * Kubernetes sizes paths that start with no variable, such as type names, as if they started with the first one.
+     */
     private final @Nullable DeclaredType anything;
 
     private final CallEstimates calls = new CallEstimates(this::sizeAt);
@@ -62,7 +64,7 @@ public final class CostEstimator {
                 variables.isEmpty() ? null : variables.values().iterator().next();
     }
 
-    /** What an expression may cost, as signed numbers. */
+    /** Returns the estimated cost as signed numbers. */
     public static Range estimate(CelAbstractSyntaxTree ast, Map<String, ? extends DeclaredType> variables) {
         Range cost = new CostEstimator(ast, variables).cost(ast.getExpr());
         return new Range(Range.signed(cost.min()), Range.signed(cost.max()));
@@ -194,7 +196,7 @@ public final class CostEstimator {
                 setEntries(expr, entries(fold.loopStep()));
             }
             default -> {
-                // no size can be told
+                // the size is unknown
             }
         }
         return sum;
@@ -264,7 +266,7 @@ public final class CostEstimator {
         }
         switch (overload) {
             case "logical_or", "logical_and" -> {
-                // the second side may not be looked at
+                // the second operand may be short-circuited
                 return CallEstimate.of(new Range(
                         costs.get(0).min(), costs.get(0).plus(costs.get(1)).max()));
             }

@@ -6,10 +6,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A part of an expression as costs see it.
+ * An expression node as seen by cost estimation.
  *
- * @param path from a variable to the part: names of fields, {@code @items}, {@code @keys} and {@code @values}; null when it is not a part of one
- * @param size null when only its path or its type tells
+ * @param path the path from a variable, made of field names, {@code @items}, {@code @keys} and {@code @values}; null if
+ *     there is none
+ * @param size null if it must be derived from the path or type
  */
 record Node(
         @Nullable List<String> path,

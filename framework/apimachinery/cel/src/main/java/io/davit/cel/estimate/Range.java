@@ -1,6 +1,6 @@
 package io.davit.cel.estimate;
 
-/** A size or a cost between two bounds: unsigned 64 bits, of which the largest stands for anything beyond. */
+/** A size or cost range of unsigned 64-bit integers that saturate at the maximum. */
 public record Range(long min, long max) {
 
     static final long MOST = -1L;
@@ -33,7 +33,7 @@ public record Range(long min, long max) {
                 Long.compareUnsigned(max, other.max) >= 0 ? max : other.max);
     }
 
-    /** As a signed number, with the largest for anything beyond. */
+    /** Converts to a signed number, saturating at the maximum. */
     static long signed(long unsigned) {
         return unsigned < 0 ? Long.MAX_VALUE : unsigned;
     }

@@ -1,4 +1,4 @@
-/** What expressions may cost at most, told from their text and the sizes that their types allow. */
+/** Static cost estimation from an expression and the size bounds of its types. */
 @NullMarked
 package io.davit.cel.estimate;
 

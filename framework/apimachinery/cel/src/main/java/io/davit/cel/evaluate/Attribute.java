@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A variable or another value, followed by the way to a part of it: {@code self.spec.list[0].?name}. Asking for it costs 1, and so does
- * every step of the way. Where it is itself a branch of {@code ?:} or an index, only the steps cost, as in cel-go.
+ * A value followed by qualifiers, such as {@code self.spec.list[0].?name}. The access costs 1, as does each qualifier.
+ * As a branch of {@code ?:} or as an index, only the qualifiers cost, as in cel-go.
  */
 final class Attribute extends Step {
 
@@ -15,12 +15,12 @@ final class Attribute extends Step {
     private final List<Qualifier> qualifiers;
     private final boolean presence;
 
-    /** Where an attribute begins. */
+    /** The root of an attribute. */
     abstract static class Base {
         /** The value, which may be a failure. */
         abstract Object resolve(Evaluation evaluation);
 
-        /** Whether asking for the whole costs 1; a choice has no cost of its own. */
+        /** Returns whether the access itself costs 1. A conditional does not. */
         boolean costs() {
             return true;
         }
@@ -49,7 +49,7 @@ final class Attribute extends Step {
         return new Attribute(base, List.copyOf(longer), false);
     }
 
-    /** Whether the part is there, instead of the part. */
+    /** Returns a presence test for the qualifier. */
     Attribute present(Qualifier qualifier) {
         return new Attribute(base, with(qualifier).qualifiers, true);
     }
@@ -63,7 +63,7 @@ final class Attribute extends Step {
         return value;
     }
 
-    /** The value without the cost of asking for it. */
+    /** Resolves the value without charging for the access. */
     Object resolve(Evaluation evaluation) {
         Object value = base.resolve(evaluation);
         if (value instanceof Failure || qualifiers.isEmpty()) {
@@ -117,7 +117,7 @@ final class Attribute extends Step {
         }
     }
 
-    /** What a macro goes over. */
+    /** The iteration variable of a comprehension. */
     static final class Local extends Base {
 
         private final int slot;
@@ -133,7 +133,7 @@ final class Attribute extends Step {
         }
     }
 
-    /** What a macro collects; made when it is first asked for. */
+    /** The lazily initialized accumulator of a comprehension. */
     static final class Accumulator extends Base {
 
         private final int slot;

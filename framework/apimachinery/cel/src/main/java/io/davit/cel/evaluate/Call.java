@@ -10,7 +10,10 @@ final class Call extends Step {
     private final Step[] arguments;
     private final Function.Body body;
     private final RunCost cost;
-    /** Whether the first failure ends it: arguments after it are not looked at, and the call is not counted. */
+    /**
+     * Whether the first failing argument aborts the call, so that later arguments are not evaluated and the call is not
+     * charged.
+     */
     private final boolean impatient;
 
     Call(Step[] arguments, Function.Body body, RunCost cost, boolean impatient) {

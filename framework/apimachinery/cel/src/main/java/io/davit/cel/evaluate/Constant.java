@@ -1,6 +1,6 @@
 package io.davit.cel.evaluate;
 
-/** A value that is known from the expression's text. It costs nothing. */
+/** A constant, which has no cost. */
 final class Constant extends Step {
 
     private final Object value;

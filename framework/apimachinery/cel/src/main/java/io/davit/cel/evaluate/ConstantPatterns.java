@@ -5,7 +5,7 @@ import io.davit.cel.library.Function;
 import io.davit.cel.library.Patterns;
 import io.davit.cel.value.Failure;
 
-/** Patterns that an expression spells out are compiled once, when it is planned. */
+/** Compiles regular expression literals once, during planning. */
 final class ConstantPatterns {
 
     private ConstantPatterns() {}

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Lists, maps and objects that an expression writes out. */
+/** List, map and object literals. */
 abstract class Creation extends Step {
 
     private static final long LIST_COST = 10;

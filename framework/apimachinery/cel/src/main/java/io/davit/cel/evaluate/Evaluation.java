@@ -3,10 +3,10 @@ package io.davit.cel.evaluate;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** One run of a plan: variables, what macros have in their hands, and the cost so far. */
+/** The state of one evaluation: variables, comprehension slots and the accumulated cost. */
 final class Evaluation {
 
-    /** A run has cost more than it may. */
+    /** Thrown when an evaluation exceeds its cost limit. */
     static final class CostExceeded extends RuntimeException {
 
         private static final CostExceeded INSTANCE = new CostExceeded();
@@ -29,7 +29,7 @@ final class Evaluation {
         this.limit = limit;
     }
 
-    /** The variable's value, asked for once; null when there is none. */
+    /** Returns the variable's value, which is resolved only once, or null if it is missing. */
     @Nullable
     Object variable(String name, int index) {
         Object value = known[index];

@@ -7,7 +7,10 @@ import io.davit.cel.value.ListValue;
 import io.davit.cel.value.MapValue;
 import io.davit.cel.value.PlainMap;
 
-/** What every macro over lists and maps comes down to: go over a range, while a condition holds, and collect. */
+/**
+ * A comprehension, to which all list and map macros expand: it iterates over a range while a condition holds, and
+ * accumulates a result.
+ */
 final class Fold extends Step {
 
     private final Step range;
@@ -30,7 +33,7 @@ final class Fold extends Step {
         this.result = result;
     }
 
-    /** An empty list or map that a macro begins with is one that it can add to. */
+    /** Replaces an empty initial list or map with a mutable one. */
     static Object collector(Object initial) {
         if (initial instanceof ListValue list && list.size() == 0) {
             return new GrowingList();
@@ -72,7 +75,7 @@ final class Fold extends Step {
         return collected instanceof GrowingList list ? list.done() : collected;
     }
 
-    /** One turn; false when the condition says that the rest does not matter. */
+    /** Runs one iteration, and returns false if the loop condition ends the loop. */
     private boolean turn(Evaluation evaluation, Object first, @org.jspecify.annotations.Nullable Object other) {
         evaluation.locals[variable] = first;
         if (second >= 0) {

@@ -3,7 +3,10 @@ package io.davit.cel.evaluate;
 import io.davit.cel.value.Failure;
 import org.jspecify.annotations.Nullable;
 
-/** {@code ||} and {@code &&}: the deciding side decides, whatever error the other has. They cost nothing themselves. */
+/**
+ * {@code ||} and {@code &&}. An operand that determines the result absorbs an error in the other. The operators have no
+ * cost.
+ */
 final class Logic extends Step {
 
     private final Step left;

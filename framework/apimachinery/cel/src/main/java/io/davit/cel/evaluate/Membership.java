@@ -8,7 +8,7 @@ import java.util.HashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** {@code x in ['a', 'b']} for a list that the expression spells out: a look into a set, which costs nothing. */
+/** {@code x in ['a', 'b']} with a list literal, optimized to a set lookup without cost. */
 final class Membership extends Step {
 
     private final Step value;

@@ -1,6 +1,8 @@
 package io.davit.cel.evaluate;
 
-/** Whether a macro that looks for a decision should go on: anything but false, errors too. */
+/**
+ * {@code @not_strictly_false}, the loop condition of quantifier macros: true for anything but false, including errors.
+ */
 final class NotFalse extends Step {
 
     private final Step value;

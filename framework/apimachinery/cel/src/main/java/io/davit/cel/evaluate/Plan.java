@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /** A checked expression, ready to be evaluated any number of times by any thread. */
 public final class Plan {
 
-    /** How a run ended. */
+    /** The result of an evaluation. */
     public sealed interface Run {
         long cost();
     }
@@ -18,7 +18,7 @@ public final class Plan {
     /** With a value, which may be a {@link Failure}. */
     public record Done(Object value, long cost) implements Run {}
 
-    /** It would have cost more than it may. */
+    /** The cost limit was exceeded. */
     public record Exceeded(String message, long cost) implements Run {}
 
     private final Step root;
@@ -34,8 +34,8 @@ public final class Plan {
     /**
      * Plans a checked expression.
      *
-     * @param objects gives, for a type that the expression names with braces, what makes an object of its fields
-     * @return a {@link Plan}, or a {@link Failure} when something in its text can never work
+     * @param objects returns the constructor for a type that the expression instantiates
+     * @return a {@link Plan}, or a {@link Failure} if a constant is invalid
      */
     public static Object of(
             CelAbstractSyntaxTree ast,
@@ -48,7 +48,7 @@ public final class Plan {
         }
     }
 
-    /** The variables that the expression may ask for. */
+    /** Returns the variables that the expression references. */
     public List<String> variables() {
         return variables;
     }

@@ -18,14 +18,14 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Turns a checked expression into steps. What can be known from the text alone is computed here, and then costs nothing. */
+/** Turns a checked expression into executable steps. Constants are folded here, and then have no runtime cost. */
 final class Planner {
 
-    /** Conversions that are computed at once when what they convert is known. */
+    /** Conversions that are folded if their argument is a constant. */
     private static final Set<String> CONVERSIONS =
             Set.of("bool", "bytes", "double", "duration", "dyn", "int", "string", "timestamp", "type", "uint");
 
-    /** An expression that cannot be planned: a fault in a constant, told when it is compiled. */
+    /** Thrown for an invalid constant, which is reported as a compile error. */
     static final class Unplannable extends RuntimeException {
         Unplannable(String message) {
             super(message, null, false, false);

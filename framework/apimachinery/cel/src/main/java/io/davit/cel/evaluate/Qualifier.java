@@ -21,13 +21,13 @@ abstract class Qualifier {
         return optional;
     }
 
-    /** The part, or null when it is absent; a failure when it cannot be told. */
+    /** Returns the selected value, null if it is absent, or a failure. */
     abstract @Nullable Object find(Evaluation evaluation, Object value);
 
-    /** What is missing where nothing was found. */
+    /** Returns the error for an absent value. */
     abstract Failure missing(Evaluation evaluation, Object value);
 
-    /** A name that the expression spells out. */
+    /** A constant field name. */
     static final class Name extends Qualifier {
 
         private final String name;
@@ -49,7 +49,7 @@ abstract class Qualifier {
         }
     }
 
-    /** A key or an index that the expression spells out. */
+    /** A constant key or index. */
     static final class Fixed extends Qualifier {
 
         private final Object key;
@@ -89,7 +89,7 @@ abstract class Qualifier {
                 return key;
             }
             Object found = part(value, key);
-            // the key is gone by the time somebody asks what is missing, unless the part is optional and nobody does
+            // build the error now, while the key is available; an optional access needs none
             return found == null && !optional() ? absent(value, key) : found;
         }
 

@@ -1,8 +1,8 @@
 package io.davit.cel.evaluate;
 
-/** A part of an expression, ready to run. */
+/** An executable node of an expression. */
 abstract class Step {
 
-    /** The value, which may be a failure; what it took is added to the evaluation's cost. */
+    /** Returns the value, which may be a failure, and adds its cost to the evaluation. */
     abstract Object eval(Evaluation evaluation);
 }

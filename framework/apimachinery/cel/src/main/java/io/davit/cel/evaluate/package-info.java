@@ -1,4 +1,4 @@
-/** Evaluates checked expressions step by step and counts what every step costs. */
+/** The CEL interpreter, with runtime cost tracking. */
 @NullMarked
 package io.davit.cel.evaluate;
 

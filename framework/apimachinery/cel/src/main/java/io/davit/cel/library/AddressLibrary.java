@@ -13,9 +13,10 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * IP addresses and blocks of them.
+ * The CEL functions for IP addresses and CIDRs.
  *
- * @see <a href="https://kubernetes.io/docs/reference/using-api/cel/#kubernetes-ip-address-library">Kubernetes IP address library</a>
+ * @see <a href="https://kubernetes.io/docs/reference/using-api/cel/#kubernetes-ip-address-library">Kubernetes IP
+ *     address library</a>
  */
 final class AddressLibrary {
 
@@ -38,14 +39,14 @@ final class AddressLibrary {
         }
     }
 
-    /** A block as it was written, with bits after the prefix. */
+    /** A CIDR as written, including any host bits. */
     private record Block(Cidr cidr) implements Opaque {
         @Override
         public String typeName() {
             return "net.CIDR";
         }
 
-        /** Of the prefix, in bytes. */
+        /** Returns the size of the prefix in bytes. */
         @Override
         public long size() {
             return (cidr.length() + 7) / 8;
@@ -171,7 +172,7 @@ final class AddressLibrary {
                 : unfit(other);
     }
 
-    /** The text was no address: upstream tells of types then, and not of the text. */
+    /** For an invalid address, Kubernetes reports a type error rather than a parse error. */
     private static Object unfit(Object other) {
         return other instanceof Failure ? Failure.NO_SUCH_OVERLOAD : other;
     }

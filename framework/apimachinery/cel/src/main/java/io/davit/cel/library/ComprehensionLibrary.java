@@ -7,7 +7,7 @@ import io.davit.cel.value.Texts;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What macros with two variables collect maps with. */
+/** The functions with which two-variable comprehensions build maps. */
 final class ComprehensionLibrary {
 
     private ComprehensionLibrary() {}

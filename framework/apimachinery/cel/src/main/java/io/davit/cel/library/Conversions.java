@@ -73,7 +73,7 @@ final class Conversions {
                 return plain.equals(text) ? Double.valueOf(Double.NaN) : null;
             }
             default -> {
-                // Java would also take a type's letter at the end and spaces around
+                // Java would also accept a type suffix and surrounding whitespace
                 boolean digits = !plain.isEmpty()
                         && plain.chars()
                                 .allMatch(c -> c >= '0' && c <= '9'

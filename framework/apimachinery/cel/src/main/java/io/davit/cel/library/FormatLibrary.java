@@ -21,12 +21,12 @@ import java.util.Optional;
 final class FormatLibrary {
 
     private interface Check {
-        /** What is wrong with a text; empty for nothing. */
+        /** Returns the validation errors of a string, if any. */
         List<String> faults(String text);
     }
 
     /**
-     * @param patternLength how long the pattern would be that it is checked with, which is what it costs by
+     * @param patternLength the length of the equivalent regular expression, which determines the cost
      */
     record Format(String name, Check check, long patternLength) implements Opaque {
         @Override

@@ -9,10 +9,13 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** A function by its name: its declaration for the checker, and what each overload does. */
+/** A CEL function: its declaration for the checker, and the implementation of each overload. */
 public final class Function {
 
-    /** What an overload does. Arguments are values, never failures; the target comes first. The result may be a failure. */
+    /**
+     * The implementation of an overload. Arguments are never failures, and the receiver comes first. The result may be
+     * a failure.
+     */
     @FunctionalInterface
     public interface Body {
         Object call(Object[] arguments);
@@ -21,7 +24,7 @@ public final class Function {
     /** One signature. */
     public record Overload(String id, boolean member, CelType result, List<CelType> parameters, Body body) {
 
-        /** Whether values as they came are what the signature asks for. */
+        /** Returns whether the runtime arguments match the signature. */
         boolean accepts(Object[] arguments) {
             if (arguments.length != parameters.size()) {
                 return false;
@@ -35,7 +38,7 @@ public final class Function {
         }
     }
 
-    /** Those that have one body for all overloads upstream, which looks for none. */
+    /** Functions that have one implementation for all overloads in cel-go, without dispatch. */
     private static final Set<String> SHARED = Set.of("sort", "@sortByAssociatedKeys");
 
     private final String name;
@@ -58,7 +61,10 @@ public final class Function {
         return declaration;
     }
 
-    /** What a call does that the checker has resolved to one overload, or to several when types are only known as they come. */
+    /**
+     * Returns the implementation for the overloads that the checker selected. If there are several, it dispatches at
+     * run time.
+     */
     public Body body(List<String> overloadIds) {
         if (!guarded) {
             return overloads.getFirst().body();
@@ -91,9 +97,9 @@ public final class Function {
     }
 
     /**
-     * A function of the language itself.
+     * Creates a standard CEL function.
      *
-     * @param guarded whether values must fit a signature; otherwise the body looks at them itself
+     * @param guarded whether the arguments must match a signature; otherwise the body checks them
      */
     static Function standard(CelFunctionDecl declaration, Body body, boolean guarded) {
         List<Overload> overloads = new ArrayList<>();
@@ -108,7 +114,7 @@ public final class Function {
         return new Function(declaration.name(), List.copyOf(overloads), guarded, declaration);
     }
 
-    /** Whether a call that the checker could not resolve to one overload looks for it as values come. */
+    /** Returns whether an ambiguous call is dispatched on the runtime argument types. */
     public boolean dispatches() {
         return guarded && overloads.size() > 1 && !SHARED.contains(name);
     }
@@ -117,7 +123,7 @@ public final class Function {
         return new Builder(name);
     }
 
-    /** The overloads of both; the name is the same. What the language itself does with them stays as it is. */
+    /** Merges the overloads of two functions with the same name, keeping the standard behavior. */
     Function and(Function other) {
         List<Overload> all = new ArrayList<>(overloads);
         all.addAll(other.overloads);

@@ -2,7 +2,7 @@ package io.davit.cel.library;
 
 import java.util.List;
 
-/** Names as parts of JSON pointers (RFC 6901). */
+/** Escapes names for JSON pointers (RFC 6901). */
 final class JsonPatchLibrary {
 
     private JsonPatchLibrary() {}

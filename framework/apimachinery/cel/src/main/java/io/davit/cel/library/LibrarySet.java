@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The functions that one kind of expressions may call. Made once, when the first expression needs it. */
+/** The lazily created set of functions of one environment. */
 public final class LibrarySet {
 
     private final Map<String, Function> functions;
@@ -18,7 +18,7 @@ public final class LibrarySet {
         return functions.get(name);
     }
 
-    /** What every expression of Kubernetes may call. */
+    /** Returns the functions that all Kubernetes expressions have. */
     public static LibrarySet base() {
         return Base.SET;
     }
@@ -28,7 +28,7 @@ public final class LibrarySet {
         return Mutation.SET;
     }
 
-    /** These and more. */
+    /** Returns a copy with additional functions. */
     public LibrarySet and(List<Function> more) {
         Map<String, Function> all = new HashMap<>(functions);
         more.forEach(function -> all.merge(function.name(), function, Function::and));

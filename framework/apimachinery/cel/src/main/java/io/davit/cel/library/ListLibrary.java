@@ -256,7 +256,7 @@ final class ListLibrary {
         return new PlainList(flat);
     }
 
-    /** As deep as the data is, which JSON bounds. */
+    /** The recursion is bounded by the JSON depth limit. */
     private static void flatten(ListValue list, long depth, List<Object> flat) {
         for (Object element : list) {
             if (element instanceof ListValue nested && depth > 0) {
@@ -269,7 +269,7 @@ final class ListLibrary {
 
     private static Object range(long size) {
         if (size > LONGEST_RANGE) {
-            // counted like a list of that size, which no expression may cost; it is not made to be thrown away
+            // its cost exceeds every limit, so the list is not materialized
             return new Range(size);
         }
         List<Object> numbers = new ArrayList<>();

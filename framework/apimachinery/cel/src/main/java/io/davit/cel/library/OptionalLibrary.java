@@ -55,7 +55,7 @@ final class OptionalLibrary {
                                 List.of(Types.optional(Types.V)),
                                 a -> ((Optional<?>) a[0]).isPresent())
                         .build(),
-                // steps of their own; here for the checker
+                // evaluated by dedicated steps; declared here for the checker
                 Function.named("or")
                         .member(
                                 "optional_or_optional",

@@ -58,13 +58,13 @@ public final class Patterns {
         return matcher.find() ? matcher.group() : "";
     }
 
-    /** At most so many, all when negative. */
+    /** Returns up to {@code most} matches, or all if it is negative. */
     static PlainList findAll(Pattern pattern, String text, long most) {
         List<Object> found = new ArrayList<>();
         Matcher matcher = pattern.matcher(text);
         int end = -1;
         while ((most < 0 || found.size() < most) && matcher.find()) {
-            // nothing is found right behind what was found
+            // skip an empty match directly after the previous match
             if (matcher.end() > matcher.start() || matcher.start() != end) {
                 found.add(matcher.group());
             }

@@ -9,13 +9,14 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * Amounts of resources.
+ * The CEL functions for resource quantities.
  *
- * @see <a href="https://kubernetes.io/docs/reference/using-api/cel/#kubernetes-quantity-library">Kubernetes quantity library</a>
+ * @see <a href="https://kubernetes.io/docs/reference/using-api/cel/#kubernetes-quantity-library">Kubernetes quantity
+ *     library</a>
  */
 final class QuantityLibrary {
 
-    /** An amount; equal amounts are equal however they are written. */
+    /** A quantity. Equality ignores the notation. */
     private record Amount(Quantity quantity) implements Opaque {
         @Override
         public String typeName() {
@@ -115,7 +116,7 @@ final class QuantityLibrary {
 
     private static Object parse(String text) {
         try {
-            // unlike elsewhere, spaces around it make it no quantity
+            // unlike elsewhere, surrounding whitespace is invalid
             if (!text.equals(text.strip())) {
                 return new Failure(
                         "quantities must match the regular expression '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'");

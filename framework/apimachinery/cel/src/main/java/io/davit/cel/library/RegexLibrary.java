@@ -5,9 +5,10 @@ import io.davit.cel.value.Failure;
 import java.util.List;
 
 /**
- * Searching by patterns.
+ * The CEL functions for regular expression search.
  *
- * @see <a href="https://kubernetes.io/docs/reference/using-api/cel/#kubernetes-regex-library">Kubernetes regex library</a>
+ * @see <a href="https://kubernetes.io/docs/reference/using-api/cel/#kubernetes-regex-library">Kubernetes regex
+ *     library</a>
  */
 final class RegexLibrary {
 

@@ -8,7 +8,7 @@ import io.davit.cel.value.StructValue;
 import io.davit.cel.value.Texts;
 import java.util.Optional;
 
-/** What a call cost, once it is done: by the sizes of what it met. */
+/** Computes the actual cost of a call from the sizes of its arguments and result. */
 @FunctionalInterface
 public interface RunCost {
 
@@ -17,20 +17,20 @@ public interface RunCost {
 
     RunCost ONE = (_, _) -> 1;
 
-    /** What going over a text or bytes costs, by character. */
+    /** The cost per character of traversing a string or bytes. */
     double TRAVERSAL = 0.1;
 
     double PATTERN_LENGTH = 0.25;
 
     /**
-     * @param overload empty when it is only known as values come
+     * @param overload empty if it is resolved at run time
      */
     static RunCost of(String function, String overload) {
         RunCost known = RunCosts.of(function, overload);
         return known == null ? ONE : known;
     }
 
-    /** As {@code size()} tells it; 1 for what has no size. */
+    /** Returns the result of {@code size()}, or 1 for an unsized value. */
     static long size(Object value) {
         return switch (value) {
             case String text -> Texts.length(text);
@@ -43,7 +43,7 @@ public interface RunCost {
         };
     }
 
-    /** As {@link #size}, and for what may be in an optional the size of that. */
+    /** Like {@link #size}, but unwraps an optional. */
     static long sizeWithin(Object value) {
         return value instanceof Optional<?> optional && optional.isPresent() ? sizeWithin(optional.get()) : size(value);
     }

@@ -16,7 +16,7 @@ final class RunCosts {
 
     private RunCosts() {}
 
-    /** Null for what costs 1. */
+    /** Returns null for the default cost of 1. */
     static @Nullable RunCost of(String function, String overload) {
         RunCost versioned = ofOverload(overload);
         if (versioned != null) {
@@ -129,7 +129,7 @@ final class RunCosts {
         return RunCost.traversal(Math.min(RunCost.sizeWithin(arguments[0]), RunCost.sizeWithin(arguments[1])));
     }
 
-    /** RE2 takes the text's length times the pattern's, of which four characters are taken for one state. */
+    /** RE2's cost is the input length times the number of states, estimated as one per four pattern characters. */
     private static long search(long text, long pattern) {
         return (long) Math.ceil((1.0 + text) * RunCost.TRAVERSAL) * (long) Math.ceil(pattern * RunCost.PATTERN_LENGTH);
     }
@@ -138,7 +138,7 @@ final class RunCosts {
         return 10 + RunCost.traversal(length) + (long) Math.ceil(Math.ceil(length * 0.5) * 50);
     }
 
-    /** What it takes to see every leaf of a value once. */
+    /** Returns the cost of traversing every leaf of a value once. */
     private static long whole(Object value) {
         return switch (value) {
             case String text -> (long) (Texts.utf8(text).length * RunCost.TRAVERSAL);

@@ -15,7 +15,7 @@ import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.util.Optional;
 
-/** Whether a value is what a signature asks for. Of lists and maps the first element tells. */
+/** Matches runtime values against signature types. Lists and maps are matched by their first element. */
 final class RuntimeTypes {
 
     private RuntimeTypes() {}

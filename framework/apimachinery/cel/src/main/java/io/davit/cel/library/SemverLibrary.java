@@ -20,7 +20,7 @@ final class SemverLibrary {
     private static final Pattern IDENTIFIER = Pattern.compile("[0-9A-Za-z-]+");
     private static final BigInteger MOST = BigInteger.ONE.shiftLeft(64).subtract(BigInteger.ONE);
 
-    /** A version; what is after the plus does not count. */
+    /** A version, ignoring build metadata. */
     private record Version(BigInteger major, BigInteger minor, BigInteger patch, List<String> pre)
             implements Opaque, Comparable<Version> {
 
@@ -135,7 +135,7 @@ final class SemverLibrary {
         return normalize ? normalized(text) : parse(text);
     }
 
-    /** {@code v1.2} is 1.2.0, and noughts in front are dropped. */
+    /** Normalizes {@code v1.2} to 1.2.0, and drops leading zeros. */
     private static Object normalized(String text) {
         String[] parts = (text.startsWith("v") ? text.substring(1) : text).split("\\.", 3);
         for (int i = 0; i < parts.length; i++) {

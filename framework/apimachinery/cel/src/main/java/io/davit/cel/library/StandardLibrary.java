@@ -48,7 +48,7 @@ final class StandardLibrary {
 
     private static Function.@Nullable Body body(String name) {
         return switch (name) {
-            // evaluated by steps of their own; here for the checker
+            // evaluated by dedicated steps; declared here for the checker
             case "_&&_", "_||_", "_?_:_", "_[_]", "@not_strictly_false" -> _ -> Failure.NO_SUCH_OVERLOAD;
             case "!_" -> a -> a[0] instanceof Boolean value ? (Object) !value : Failure.NO_SUCH_OVERLOAD;
             case "_==_" -> a -> Equality.equal(a[0], a[1]);
@@ -94,14 +94,14 @@ final class StandardLibrary {
         };
     }
 
-    /** An operator; where its left side is nothing that it is made for, the error names it. */
+    /** Creates an operator whose error names it if the left operand has an unsupported type. */
     private static Function.Body named(String name, BinaryOperator<Object> operator, Predicate<Object> madeFor) {
         Failure unfit = new Failure("no such overload: " + name);
         return a -> {
             if (madeFor.test(a[0])) {
                 return operator.apply(a[0], a[1]);
             }
-            // these have functions of their own upstream, among which the operator is looked for first
+            // in cel-go these types have receiver functions, which are searched for the operator first
             boolean receives = a[0] instanceof String || a[0] instanceof OffsetDateTime || a[0] instanceof Duration;
             return receives ? Failure.NO_SUCH_OVERLOAD : unfit;
         };

@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The language's own overloads in cel-go's order, and those that only cel-go has. The first that fits decides what an unknown type is
- * taken for, so the order shows in faults.
+ * The standard overloads in cel-go's order, including those that only cel-go has. The first match determines the
+ * inferred type, so the order affects error messages.
  */
 final class StandardOverloads {
 

@@ -26,14 +26,14 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** {@code '%s is %d'.format([…])}: the clauses of a format, and what they make of values. */
+/** Implements {@code '%s is %d'.format([…])}. */
 public final class TextFormat {
 
     private static final int DEFAULT_PRECISION = 6;
     private static final int MOST_PRECISION = 1000;
     private static final String SUPERSCRIPTS = "⁰¹²³⁴⁵⁶⁷⁸⁹";
 
-    /** What to do with a clause: give its text, or a failure. */
+    /** Formats one clause, returning a string or a failure. */
     private interface Clauses {
         Object clause(char kind, @Nullable Integer precision, int argument);
     }
@@ -50,15 +50,15 @@ public final class TextFormat {
         });
     }
 
-    /** Tells of an argument whether its type fits a clause. */
+    /** Checks an argument's type against a clause. */
     @FunctionalInterface
     public interface Fitting {
-        /** The type that does not fit, as messages name it; null when all may be well. */
+        /** Returns the display name of an unsupported type, or null if the argument may be valid. */
         @Nullable
         String unfit(char kind, int argument);
     }
 
-    /** What is wrong with a format whatever the values are; null when all may be well. */
+    /** Returns the compile-time error of a format string, or null if there is none. */
     public static @Nullable String check(String format, int arguments, Fitting fitting) {
         int[] used = new int[1];
         if (format.endsWith("%") && !format.endsWith("%%") && format.indexOf('%') == format.length() - 1) {
@@ -243,7 +243,7 @@ public final class TextFormat {
         return format.format(new BigDecimal(number));
     }
 
-    /** Always with six digits: upstream takes a precision for a width here. */
+    /** Always prints six digits, because cel-go treats the precision as a width here. */
     private static String scientific(double number) {
         if (Double.isNaN(number) || Double.isInfinite(number)) {
             return fixed(number, DEFAULT_PRECISION);
@@ -258,7 +258,7 @@ public final class TextFormat {
         return plain.substring(0, e) + "×10" + raised;
     }
 
-    /** What {@code %s} makes of a value; null for what it cannot show. */
+    /** Formats a value for {@code %s}, or returns null if it is unsupported. */
     private static @Nullable Object text(Object value) {
         return switch (value) {
             case StructValue _ -> null;
@@ -312,7 +312,7 @@ public final class TextFormat {
         return text.append('}').toString();
     }
 
-    /** A value as an expression would spell it, inside of a list or a map. */
+    /** Formats a value as a CEL literal, for use inside a list or map. */
     private static Object literal(Object value) {
         return switch (value) {
             case Failure failure -> failure;

@@ -190,7 +190,10 @@ final class TextLibrary {
         return result.toString();
     }
 
-    /** At most so many, all when negative. An empty part is found around every character. */
+    /**
+     * Replaces up to the given number of occurrences, or all if it is negative. An empty string matches around every
+     * character.
+     */
     private static String replace(String text, String part, String by, long most) {
         if (most == 0 || part.equals(by)) {
             return text;
@@ -215,7 +218,7 @@ final class TextLibrary {
         return result.append(text, done, text.length()).toString();
     }
 
-    /** At most so many parts, all when negative, none for 0. */
+    /** Splits into at most the given number of parts: all if it is negative, none if it is 0. */
     private static PlainList split(String text, String separator, long most) {
         List<Object> parts = new ArrayList<>();
         if (most == 0) {

@@ -62,7 +62,7 @@ final class UrlLibrary {
 
     private static Object parse(String text) {
         try {
-            // what a request can't name is refused, but only the other reader knows fragments
+            // the request parser validates the URL, but only the general parser handles fragments
             Url.parseRequest(text);
             Url url = Url.parse(text);
             return new Address(url, url.text());

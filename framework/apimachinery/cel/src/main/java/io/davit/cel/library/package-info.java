@@ -1,4 +1,4 @@
-/** The functions that expressions may call: what they take, what they do, and what they cost. */
+/** The CEL function libraries: signatures, implementations and costs. */
 @NullMarked
 package io.davit.cel.library;
 

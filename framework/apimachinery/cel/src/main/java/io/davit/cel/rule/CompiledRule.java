@@ -12,12 +12,12 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A rule whose expressions were compiled, or why they could not be.
+ * A validation rule with its compiled expressions or compile errors.
  *
- * @param problem of the rule; empty when {@code program} is there, or when the rule is blank
- * @param messageProblem of the expression for the message
- * @param usesOldSelf whether it is a rule about changes
- * @param path where errors belong, relative to the value; empty for the value itself
+ * @param problem the rule's compile error; empty if it compiled or is blank
+ * @param messageProblem the compile error of its {@code messageExpression}
+ * @param usesOldSelf whether it is a transition rule
+ * @param path the field path for errors, relative to the value; empty for the value itself
  */
 record CompiledRule(
         Rule rule,

@@ -19,10 +19,12 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Checks the rules of a definition before they are ever evaluated: that they compile, that they ask for an old value only where there
- * can be one, and that neither each of them nor all together may cost too much. Used for one definition.
+ * Validates the CEL rules of one CRD: they must compile, use {@code oldSelf} only where values can be correlated, and
+ * stay within the estimated cost limits per rule and in total.
  *
- * @see <a href="https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definitions/#resource-use-by-validation-functions">Resource use by validation functions</a>
+ * @see <a
+ *     href="https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definitions/#resource-use-by-validation-functions">Resource
+ *     use by validation functions</a>
  */
 public final class DefinitionRules implements RuleChecker {
 
@@ -71,11 +73,11 @@ public final class DefinitionRules implements RuleChecker {
     }
 
     /**
-     * Where a schema stands.
+     * The context of a schema node.
      *
-     * @param type of its values, where a schema above has rules and so was given a type
-     * @param times how often a value of it may occur; null when nothing above bounds that
-     * @param uncorrelated what is nearest above whose values cannot be told to belong to old ones; null when there is none
+     * @param type the CEL type of its values, if an enclosing schema with rules has determined it
+     * @param times the maximum cardinality of its values, or null if unbounded
+     * @param uncorrelated the nearest enclosing path whose values cannot be correlated with old ones, or null
      */
     private record Place(
             boolean root,
@@ -91,7 +93,7 @@ public final class DefinitionRules implements RuleChecker {
         return compiled <= MOST_EXPRESSIONS;
     }
 
-    /** Told once: what follows would be told again and again. */
+    /** Reports the limit only once. */
     private void tooMany(FieldPath path, FieldErrors errors) {
         if (!toldTooMany) {
             toldTooMany = true;
@@ -158,7 +160,7 @@ public final class DefinitionRules implements RuleChecker {
             }
         }
 
-        /** How often what is below may occur. */
+        /** Returns the maximum cardinality of the schema's children. */
         private static @Nullable Long times(@Nullable Long times, ObjectNode schema) {
             JsonNode values = schema.path("additionalProperties");
             String bound = switch (schema.path("type").asString("")) {

@@ -7,18 +7,20 @@ import io.davit.model.json.Json;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/** What is told of a rule that was false. */
+/** The message of a failed rule. */
 sealed interface Message {
 
-    /** The longest text that an expression may give. */
+    /** The maximum size of a {@code messageExpression} result. */
     int MAX_BYTES = 5120;
 
     record Told(String text) implements Message {}
 
-    /** The expression for the message has used up what may be spent. */
+    /** The {@code messageExpression} exceeded the cost budget. */
     record Stopped(String why) implements Message {}
 
-    /** What the expression says where there is one and it says something fit to be told; else what the rule says. */
+    /**
+     * Returns the result of the {@code messageExpression} if there is a valid one, otherwise the rule's static message.
+     */
     static Message of(CompiledRule compiled, Variables variables, Budget budget) {
         Program program = compiled.message();
         if (program == null) {

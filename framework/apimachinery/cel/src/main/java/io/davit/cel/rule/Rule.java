@@ -8,11 +8,11 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A rule as it is written.
+ * An entry of {@code x-kubernetes-validations}.
  *
- * @param rule the expression, which is true for what is right
- * @param reason the word of the error, or null
- * @param optionalOldSelf null when nothing is said
+ * @param rule the expression, which is true for valid values
+ * @param reason the error reason, or null
+ * @param optionalOldSelf null if it is not set
  */
 record Rule(
         String rule,
@@ -47,17 +47,17 @@ record Rule(
         return optionalOldSelf != null && optionalOldSelf;
     }
 
-    /** What errors call it by: its message, or else its expression. */
+    /** Returns the rule's name in errors: its message, or else its expression. */
     String name() {
         return (message.isEmpty() ? rule : message).strip();
     }
 
-    /** What is told when it is false. */
+    /** Returns the message for when the rule evaluates to false. */
     String failure() {
         return message.isEmpty() ? "failed rule: " + name() : message.strip();
     }
 
-    /** As upstream prints the whole of it in messages: as its own structure, in JSON that may stand in a web page. */
+    /** Formats the rule as Kubernetes does in messages: its Go struct as HTML-escaped JSON. */
     String shown() {
         ObjectNode fields = Json.object()
                 .put("Rule", rule)

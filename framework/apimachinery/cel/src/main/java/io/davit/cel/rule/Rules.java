@@ -21,12 +21,14 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The rules of a schema and of everything below it, ready to be evaluated by any number of threads.
+ * The compiled, thread-safe validation rules of a schema and its descendants.
  *
- * <p>Rules see values that are there: a null or an absent field is its parent's business. A rule about changes is evaluated only where
- * there is an old value to compare with, unless it says that it may go without. All rules of one object share a budget.
+ * <p>Rules are not evaluated for null or absent values. A transition rule is evaluated only if there is an old value,
+ * unless it sets {@code optionalOldSelf}. All rules of one object share a cost budget.
  *
- * @see <a href="https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definitions/#validation-rules">Validation rules</a>
+ * @see <a
+ *     href="https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definitions/#validation-rules">Validation
+ *     rules</a>
  */
 public final class Rules {
 
@@ -84,7 +86,7 @@ public final class Rules {
         return none ? null : all;
     }
 
-    /** What expressions cannot reach has no rules, unless that is so for its name alone. */
+    /** Fields that are not accessible have no rules, unless only their name makes them inaccessible. */
     private static Map<String, Rules> properties(Schema schema, @Nullable Type self) {
         Map<String, Rules> properties = new LinkedHashMap<>();
         schema.properties().forEach((name, property) -> {
@@ -114,16 +116,16 @@ public final class Rules {
         return count + (items == null ? 0 : count(items)) + (values == null ? 0 : count(values));
     }
 
-    /** Checks a new object, or a new value. */
+    /** Validates a new object or value. */
     public void check(FieldPath at, JsonNode value, Budget budget, FieldErrors errors) {
         new Check(budget, errors, warning -> {}).value(this, at, value, null, null, null);
     }
 
     /**
-     * Checks an object that replaces another.
+     * Validates an update.
      *
-     * @param change both together; what is unchanged may stay wrong
-     * @param warn told what stays wrong
+     * @param change the correlation of old and new, for ratcheting unchanged invalid values
+     * @param warn receives the ratcheted errors
      */
     public void checkUpdate(
             FieldPath at,
@@ -151,8 +153,8 @@ public final class Rules {
         }
 
         /**
-         * @param change what belongs to the value of the object before; null where nothing does
-         * @param above the same of what is nearest above, where something belongs to that
+         * @param change the correlation with the old value, or null if there is none
+         * @param above the correlation of the nearest ancestor that has one
          */
         void value(
                 Rules rules,

@@ -4,7 +4,7 @@ import io.davit.model.json.Json;
 import io.davit.schema.GoNumber;
 import tools.jackson.databind.JsonNode;
 
-/** Values the way messages show them. */
+/** Formats values for messages. */
 final class Shown {
 
     private Shown() {}

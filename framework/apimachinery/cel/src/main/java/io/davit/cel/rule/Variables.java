@@ -5,16 +5,16 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * What the expressions of a rule may ask for.
+ * The variables of a rule's expressions.
  *
- * @param optional whether the old value is an optional
- * @param transition whether some rule beside asks for the old value
+ * @param optional whether {@code oldSelf} is an optional
+ * @param transition whether any rule on the same schema uses {@code oldSelf}
  */
 record Variables(JsonNode self, @Nullable JsonNode old, boolean optional, boolean transition) {
 
     /**
-     * For the message. Upstream has an old value for it only where some rule asks for one, too, and never as an optional; without one
-     * the expression fails, and the rule's own message is told.
+     * Resolves a variable for the {@code messageExpression}. Kubernetes binds {@code oldSelf} there only if some rule
+     * uses it too, and never as an optional. Otherwise the expression fails and the static message is used.
      */
     @Nullable
     Object forMessage(String name) {

@@ -1,4 +1,7 @@
-/** Rules of schemas ({@code x-kubernetes-validations}): checked when a definition is written, evaluated when an object is. */
+/**
+ * CRD validation rules ({@code x-kubernetes-validations}), which are checked when a CRD is written and evaluated when
+ * an object is.
+ */
 @NullMarked
 package io.davit.cel.rule;
 

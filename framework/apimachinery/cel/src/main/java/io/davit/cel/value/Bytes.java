@@ -2,7 +2,7 @@ package io.davit.cel.value;
 
 import java.util.Arrays;
 
-/** CEL's {@code bytes}. The array is nobody else's. */
+/** CEL's {@code bytes}. The array is not shared. */
 public final class Bytes implements Comparable<Bytes> {
 
     private final byte[] content;

@@ -2,7 +2,7 @@ package io.davit.cel.value;
 
 import dev.cel.common.ast.CelConstant;
 
-/** Values that expressions spell out. */
+/** Converts literals to values. */
 public final class Constants {
 
     private Constants() {}

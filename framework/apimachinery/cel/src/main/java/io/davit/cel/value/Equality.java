@@ -3,7 +3,7 @@ package io.davit.cel.value;
 import java.time.OffsetDateTime;
 import java.util.Optional;
 
-/** CEL's {@code ==}: across types of numbers by value, across other types false. */
+/** CEL's {@code ==}. Numbers of different types compare by value, and other values of different types are unequal. */
 public final class Equality {
 
     private Equality() {}
@@ -55,7 +55,7 @@ public final class Equality {
         return a.equals(b);
     }
 
-    /** A value with a schema was only ever meant to meet its like. */
+    /** Comparing a schema-typed value with another type is an error. */
     private static Object unlike(boolean typed) {
         return typed ? Failure.NO_SUCH_OVERLOAD : false;
     }

@@ -1,12 +1,12 @@
 package io.davit.cel.value;
 
 /**
- * An error as a value: CEL lets {@code ||}, {@code &&} and the quantifying macros absorb errors, so an error travels like any other result.
- * The message is in cel-go's words.
+ * An error value, with cel-go's message. Errors propagate like results, because {@code ||}, {@code &&} and the
+ * quantifier macros can absorb them.
  */
 public record Failure(String message) {
 
-    /** An operator or function met values it is not made for. */
+    /** The error for unsupported argument types. */
     public static final Failure NO_SUCH_OVERLOAD = new Failure("no such overload");
 
     public static Failure noSuchKey(Object key) {
@@ -17,7 +17,7 @@ public record Failure(String message) {
         return new Failure("index out of bounds: " + Texts.plain(index));
     }
 
-    /** What a function that knows no such arguments answers, with the names of their types. */
+    /** Returns the error for unsupported arguments, naming their types. */
     public static Failure noSuchOverload(String function, Object... arguments) {
         StringBuilder text =
                 new StringBuilder("no such overload: ").append(function).append('(');

@@ -2,7 +2,7 @@ package io.davit.cel.value;
 
 import java.util.ArrayList;
 
-/** The list that a macro collects into: adding to it changes it, for only the macro sees it until it is done. */
+/** The mutable accumulator of a comprehension, which is not visible elsewhere until it is complete. */
 public final class GrowingList extends PlainList {
 
     public GrowingList() {
@@ -17,7 +17,7 @@ public final class GrowingList extends PlainList {
         return this;
     }
 
-    /** The list as it is for everybody else. */
+    /** Returns the completed list. */
     public ListValue done() {
         return new PlainList(elements);
     }

@@ -1,6 +1,6 @@
 package io.davit.cel.value;
 
-/** Two lists, one after the other. */
+/** A lazy concatenation of two lists. */
 final class JoinedList extends ListValue {
 
     /** Chains deeper than this are copied flat, so no stack can overflow on reading. */

@@ -2,7 +2,7 @@ package io.davit.cel.value;
 
 import tools.jackson.databind.JsonNode;
 
-/** A value that still is the JSON it is read from. */
+/** A value that wraps a JSON node. */
 public interface JsonBacked {
 
     /** Not to be changed. */

@@ -3,12 +3,12 @@ package io.davit.cel.value;
 import java.util.Iterator;
 import java.util.NoSuchElementException;
 
-/** A list; its elements are made when they are asked for and may be {@link Failure}s. */
+/** A list whose elements are computed lazily and may be {@link Failure}s. */
 public abstract class ListValue implements Iterable<Object> {
 
     public abstract int size();
 
-    /** Whether a schema says what it is; then it cannot even be compared with something else. */
+    /** Returns whether the list is schema-typed, in which case comparing it with another type is an error. */
     public boolean typed() {
         return false;
     }
@@ -16,7 +16,7 @@ public abstract class ListValue implements Iterable<Object> {
     /** The index is within bounds. */
     public abstract Object get(int index);
 
-    /** This list followed by the other, as a new list or, where nobody else can see it, as this one. */
+    /** Returns the concatenation, modifying this list in place only if it is not shared. */
     public ListValue plus(ListValue other) {
         return new JoinedList(this, other);
     }

@@ -2,12 +2,12 @@ package io.davit.cel.value;
 
 import org.jspecify.annotations.Nullable;
 
-/** A map or an object with fields; its values are made when they are asked for and may be {@link Failure}s. */
+/** A map or object whose values are computed lazily and may be {@link Failure}s. */
 public abstract class MapValue {
 
     public abstract int size();
 
-    /** Whether a schema says what it is; then it cannot even be compared with something else. */
+    /** Returns whether the value is schema-typed, in which case comparing it with another type is an error. */
     public boolean typed() {
         return false;
     }
@@ -25,7 +25,7 @@ public abstract class MapValue {
         return find(name);
     }
 
-    /** Whether the key is {@code in} the map, for maps that answer for others too. */
+    /** Implements {@code in}, for maps whose {@code find} also returns values for absent keys. */
     public boolean has(Object key) {
         return true;
     }

@@ -4,7 +4,10 @@ import io.davit.model.json.Json;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Objects within objects whose types are not named after the fields that hold them. Maps and lists between them have no names. */
+/**
+ * Finds nested objects whose type names do not match their field paths. Intermediate maps and lists add no path
+ * segment.
+ */
 public final class MisplacedTypes {
 
     private static final String JSON_PATCH = "JSONPatch";
@@ -13,7 +16,7 @@ public final class MisplacedTypes {
 
     private MisplacedTypes() {}
 
-    /** What is misplaced in a value, or in the values of JSON patches. */
+    /** Returns the errors in a value, or in the values of JSON patch operations. */
     public static List<String> in(Object value) {
         MisplacedTypes misplaced = new MisplacedTypes();
         misplaced.begin(value);

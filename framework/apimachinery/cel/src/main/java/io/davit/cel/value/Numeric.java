@@ -2,7 +2,7 @@ package io.davit.cel.value;
 
 import org.jspecify.annotations.Nullable;
 
-/** Numbers of different types on one line: how they compare, and when one is exactly another. */
+/** Comparison and exact conversion across numeric types. */
 public final class Numeric {
 
     private static final double TWO_TO_63 = 0x1p63;

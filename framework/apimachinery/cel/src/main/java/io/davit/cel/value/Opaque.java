@@ -2,18 +2,18 @@ package io.davit.cel.value;
 
 import org.jspecify.annotations.Nullable;
 
-/** A value of a library: a quantity, an address, a URL. Equality is Java's. */
+/** A library value, such as a quantity, an IP address or a URL, compared with {@code equals}. */
 public interface Opaque {
 
     /** As CEL's type is called, such as {@code kubernetes.Quantity}. */
     String typeName();
 
-    /** What it counts as where costs go by size; 1 unless it has one. */
+    /** Returns the size for cost calculation, which defaults to 1. */
     default long size() {
         return 1;
     }
 
-    /** What {@code string(x)} makes of it; null when it has no text. */
+    /** Returns the result of {@code string(x)}, or null if the conversion is unsupported. */
     default @Nullable String text() {
         return null;
     }

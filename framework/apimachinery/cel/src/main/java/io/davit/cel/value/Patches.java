@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 
-/** Makes the objects that patches are made of. */
+/** Constructs the {@code Object} and {@code JSONPatch} values of mutations. */
 public final class Patches {
 
     /** The type of one operation of a JSON patch. */
@@ -17,7 +17,7 @@ public final class Patches {
 
     private Patches() {}
 
-    /** What makes an object of a type from its fields: the object, or a failure. */
+    /** Returns the constructor of a type, which maps fields to an object or a failure. */
     public static Function<Map<String, Object>, Object> maker(String typeName) {
         return typeName.equals(OPERATION) ? Patches::operation : fields -> new StructValue(typeName, fields);
     }

@@ -3,7 +3,7 @@ package io.davit.cel.value;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A list of ready values. */
+/** A list of materialized values. */
 public class PlainList extends ListValue {
 
     public static final PlainList EMPTY = new PlainList(List.of());

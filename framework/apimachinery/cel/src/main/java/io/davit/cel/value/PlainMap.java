@@ -4,7 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A map of ready values. Numbers that are equal are the same key, whatever their type. */
+/** A map of materialized values. Equal numbers are the same key, regardless of their type. */
 public final class PlainMap extends MapValue {
 
     private final Map<Object, Object> entries;
@@ -13,12 +13,12 @@ public final class PlainMap extends MapValue {
         this(new LinkedHashMap<>());
     }
 
-    /** Takes the map over. */
+    /** Takes ownership of the map. */
     public PlainMap(Map<Object, Object> entries) {
         this.entries = entries;
     }
 
-    /** Adds an entry, or answers false when the key is taken. Only its maker may do this. */
+    /** Adds an entry, or returns false if the key exists. Only the map's creator may call this. */
     public boolean add(Object key, Object value) {
         return find(key) == null && entries.put(key, value) == null;
     }

@@ -3,13 +3,13 @@ package io.davit.cel.value;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** An object that an expression has made by naming its type, such as {@code Object.spec{replicas: 1}}. */
+/** An object literal with a type name, such as {@code Object.spec{replicas: 1}}. */
 public final class StructValue extends MapValue {
 
     private final String typeName;
     private final Map<String, Object> fields;
 
-    /** Takes the fields over; their names are not escaped. */
+    /** Takes ownership of the fields, whose names are not escaped. */
     public StructValue(String typeName, Map<String, Object> fields) {
         this.typeName = typeName;
         this.fields = fields;

@@ -8,7 +8,7 @@ import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
 import java.time.temporal.ChronoField;
 
-/** Values as text: as {@code string(x)} makes it and as messages show it. */
+/** Formats values for {@code string(x)} and for messages. */
 public final class Texts {
 
     private static final DateTimeFormatter RFC3339 = new DateTimeFormatterBuilder()

@@ -10,7 +10,7 @@ import java.time.ZoneOffset;
 import java.util.Base64;
 import org.jspecify.annotations.Nullable;
 
-/** Times, durations and bytes from text: in CEL's strict forms, and in the freer ones that schemas' formats allow. */
+/** Parses timestamps, durations and bytes, in CEL's strict formats and in the lenient ones of OpenAPI schemas. */
 public final class Times {
 
     private static final OffsetDateTime EARLIEST = OffsetDateTime.of(1, 1, 1, 0, 0, 0, 0, ZoneOffset.UTC);
@@ -33,7 +33,7 @@ public final class Times {
         return !time.isBefore(EARLIEST) && !time.isAfter(LATEST);
     }
 
-    /** What a {@code date-time} field holds. */
+    /** Parses the value of a {@code date-time} field. */
     public static Object dateTime(String text) {
         try {
             return Timestamp.parseDateTime(text).withOffset();
@@ -42,7 +42,7 @@ public final class Times {
         }
     }
 
-    /** What a {@code date} field holds. */
+    /** Parses the value of a {@code date} field. */
     public static Object date(String text) {
         try {
             return Timestamp.parse(text, Form.DATE).withOffset();
@@ -51,7 +51,7 @@ public final class Times {
         }
     }
 
-    /** What a {@code duration} field holds: Go's form, or numbers with words such as {@code 3 days}. */
+    /** Parses the value of a {@code duration} field: Go syntax, or words such as {@code 3 days}. */
     public static Object schemaDuration(String text) {
         try {
             return Durations.parseFreely(text);
@@ -69,7 +69,7 @@ public final class Times {
         }
     }
 
-    /** What a {@code byte} field holds. */
+    /** Decodes the value of a {@code byte} field. */
     public static Object bytes(String text) {
         try {
             return new Bytes(Base64.getDecoder().decode(text));

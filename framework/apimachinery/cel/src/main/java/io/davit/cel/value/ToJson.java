@@ -16,9 +16,9 @@ public final class ToJson {
     private ToJson() {}
 
     /**
-     * A tree of its own, which shares nothing with what the value was read from.
+     * Returns a deep copy of the value as JSON.
      *
-     * @throws IllegalStateException for what has no JSON
+     * @throws IllegalStateException for a value without a JSON form
      */
     public static JsonNode of(Object value) {
         JsonNodeFactory nodes = JsonNodeFactory.instance;

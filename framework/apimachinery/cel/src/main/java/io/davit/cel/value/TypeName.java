@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.util.Optional;
 
-/** A type as a value: what {@code type(x)} gives, and what names of types stand for. */
+/** A type as a value: the result of {@code type(x)} or of a type identifier. */
 public record TypeName(String name) {
 
     public static final TypeName BOOL = new TypeName("bool");
@@ -21,7 +21,7 @@ public record TypeName(String name) {
     public static final TypeName DURATION = new TypeName("google.protobuf.Duration");
     public static final TypeName OPTIONAL = new TypeName("optional_type");
 
-    /** Never fails: what is no value of CEL is {@code unknown}. */
+    /** Returns the type of a value, or {@code unknown} if it is not a CEL value. */
     public static TypeName of(Object value) {
         return switch (value) {
             case String _ -> STRING;

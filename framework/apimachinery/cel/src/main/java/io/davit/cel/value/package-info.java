@@ -1,4 +1,4 @@
-/** What expressions compute with: JSON wrapped where it lies, and the few kinds of values that JSON does not know. */
+/** CEL's runtime values: wrappers around JSON nodes, and the types that JSON lacks. */
 @NullMarked
 package io.davit.cel.value;
 

@@ -25,7 +25,9 @@ public final class Section {
     private final FieldErrors errors;
     private final Set<String> known = new HashSet<>();
 
-    /** @param errors shared by all sections of a file */
+    /**
+     * @param errors shared by all sections of a file
+     */
     public Section(JsonNode node, FieldPath path, FieldErrors errors) {
         this.node = node;
         this.path = path;
@@ -158,7 +160,7 @@ public final class Section {
         return value.isBoolean() ? value.booleanValue() : whenAbsent;
     }
 
-    /** A whole number. */
+    /** Returns an integer field, or the default if it is absent. */
     public long number(String name, long whenAbsent) {
         JsonNode value = read(name);
         if (!isAbsent(value) && !value.isIntegralNumber()) {

@@ -1,4 +1,4 @@
-/** Reads configuration files field by field, and reports every mistake with its place. */
+/** Reads configuration files field by field, and reports every error with its path. */
 @NullMarked
 package io.davit.model.configuration;
 

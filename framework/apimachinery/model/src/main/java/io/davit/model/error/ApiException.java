@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A refused request, in the words of the Kubernetes API.
+ * A Kubernetes API error, like Go's {@code StatusError}.
  *
- * <p>It is thrown wherever a request is refused and becomes a {@code Status} in exactly one place, at the HTTP edge. It has no
- * stack trace: it tells a client what to do, not a developer where.
+ * <p>It is thrown wherever a request is rejected, and converted to a {@code Status} in one place, in the HTTP layer. It
+ * has no stack trace, because it is addressed to clients.
  */
 public final class ApiException extends RuntimeException {
 
@@ -44,7 +44,7 @@ public final class ApiException extends RuntimeException {
         return reason;
     }
 
-    /** The HTTP code of the answer. */
+    /** Returns the HTTP status code. */
     public int code() {
         return code;
     }
@@ -53,7 +53,10 @@ public final class ApiException extends RuntimeException {
         return details;
     }
 
-    /** The token for {@code metadata.continue} of the answer, with which a client can resume an expired list; usually empty. */
+    /**
+     * Returns the response's {@code metadata.continue} token, with which a client can resume an expired list. Usually
+     * empty.
+     */
     public String continueToken() {
         return continueToken;
     }
@@ -97,7 +100,7 @@ public final class ApiException extends RuntimeException {
                 Details.of(name, resource.group(), resource.resource()));
     }
 
-    /** Everything that is wrong with an object, at once. {@code kind} is the kind's name, not its resource. */
+    /** Returns a 422 with all of an object's field errors. {@code kind} is the kind, not the resource. */
     public static ApiException invalid(String group, String kind, String name, List<Cause> causes) {
         String what = group.isEmpty() ? kind : kind + "." + group;
         return new ApiException(
@@ -118,7 +121,7 @@ public final class ApiException extends RuntimeException {
                 Details.of("", resource.group(), resource.resource()));
     }
 
-    /** The history before {@code revision} is no longer kept: list again. */
+    /** Returns a 410 for a compacted {@code resourceVersion}, after which the client must relist. */
     public static ApiException expired(String message) {
         return new ApiException(Reason.EXPIRED, message);
     }

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.StringNode;
 
-/** Collects the field errors of an object, in the order found and in upstream's words. */
+/** Collects the field errors of an object in order, with Kubernetes' messages, like {@code field.ErrorList}. */
 public final class FieldErrors {
 
     private final List<Cause> causes = new ArrayList<>();

@@ -2,7 +2,7 @@ package io.davit.model.error;
 
 import org.jspecify.annotations.Nullable;
 
-/** Where in an object something is: {@code spec.containers[0].env[1].name}, {@code metadata.labels[app]}. Immutable. */
+/** An immutable path to a field, such as {@code spec.containers[0].env[1].name} or {@code metadata.labels[app]}. */
 public final class FieldPath {
 
     private static final FieldPath ROOT = new FieldPath(null, "");

@@ -3,13 +3,13 @@ package io.davit.model.error;
 import java.util.Locale;
 import tools.jackson.databind.JsonNode;
 
-/** Values as messages of the API show them. */
+/** Quotes values for API error messages. */
 public final class Quoted {
 
     private Quoted() {}
 
     /**
-     * A quoted text, with everything escaped that is not printable.
+     * Quotes a string, escaping all non-printable characters.
      *
      * @see <a href="https://pkg.go.dev/strconv#Quote">The form, which is Go's</a>
      */
@@ -19,12 +19,12 @@ public final class Quoted {
         return out.append('"').toString();
     }
 
-    /** A text as {@link #of}, everything else as {@link #json}. */
+    /** Formats a string with {@link #of}, and any other value with {@link #json}. */
     public static String value(JsonNode value) {
         return value.isString() ? of(value.stringValue()) : json(value);
     }
 
-    /** JSON that may stand in a web page. A tree prints itself: the mapper lives in a package that needs this one. */
+    /** Returns HTML-escaped JSON. It does not use the mapper, whose package depends on this one. */
     static String json(JsonNode value) {
         return value.toString()
                 .replace("<", "\\u003c")

@@ -1,9 +1,11 @@
 package io.davit.model.error;
 
 /**
- * Why a request was refused, with the HTTP code that goes with it.
+ * A {@code Status} reason and its HTTP status code.
  *
- * @see <a href="https://github.com/kubernetes/community/blob/master/contributors/devel/sig-architecture/api-conventions.md#response-status-kind">API conventions</a>
+ * @see <a
+ *     href="https://github.com/kubernetes/community/blob/master/contributors/devel/sig-architecture/api-conventions.md#response-status-kind">API
+ *     conventions</a>
  */
 public enum Reason {
     BAD_REQUEST("BadRequest", 400),
@@ -33,7 +35,7 @@ public enum Reason {
         this.code = code;
     }
 
-    /** The word of {@code status.reason}. */
+    /** Returns the value of {@code status.reason}. */
     public String word() {
         return word;
     }

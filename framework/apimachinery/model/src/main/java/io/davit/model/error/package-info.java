@@ -1,4 +1,4 @@
-/** The one error vocabulary of the API layer: reasons, causes with field paths, and the exception that carries them. */
+/** The API server's errors: status reasons, causes with field paths, and the exception that carries them. */
 @NullMarked
 package io.davit.model.error;
 

@@ -16,10 +16,10 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The one JSON mapper of the server half: trees of Jackson nodes from UTF-8 bytes, and compact bytes from trees. */
+/** The JSON mapper of the server modules, which converts between UTF-8 bytes and Jackson trees. */
 public final class Json {
 
-    /** Nesting allowed in any document; deeper ones are refused before they cost a stack. */
+    /** The maximum nesting depth. Deeper documents are rejected before they can overflow the stack. */
     public static final int MAX_DEPTH = 1000;
 
     /** A name may be as long as a request. */
@@ -29,13 +29,13 @@ public final class Json {
             "exceeded max depth: at most " + MAX_DEPTH + " levels of objects and lists can be read";
 
     private static final JsonMapper MAPPER = JsonMapper.builder(JsonFactory.builder()
-                    // a hundred thousand names that mean no harm may fill the table as well; it starts anew then
+                    // many harmless names can also overflow the symbol table, which is then reset
                     .disable(TokenStreamFactory.Feature.FAIL_ON_SYMBOL_HASH_OVERFLOW)
                     .streamReadConstraints(StreamReadConstraints.builder()
                             .maxNestingDepth(MAX_DEPTH)
                             .maxNameLength(MAX_NAME)
                             .build())
-                    // what could be read, with a little around it, can be written
+                    // anything that could be read must be writable inside an envelope
                     .streamWriteConstraints(StreamWriteConstraints.builder()
                             .maxNestingDepth(2 * MAX_DEPTH)
                             .build())
@@ -57,7 +57,7 @@ public final class Json {
         return JsonNodeFactory.instance.arrayNode();
     }
 
-    /** Parses stored or otherwise trusted JSON. Bytes that are no JSON are a bad request. */
+    /** Parses stored or otherwise trusted JSON. Malformed input is a bad request. */
     public static JsonNode parse(byte[] bytes) {
         try {
             return MAPPER.readTree(bytes);

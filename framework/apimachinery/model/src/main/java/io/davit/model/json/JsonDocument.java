@@ -20,10 +20,11 @@ import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.databind.node.StringNode;
 
 /**
- * A JSON document from a client: its tree, and the paths of members that it names twice.
+ * A JSON document from a client, with the paths of its duplicate fields.
  *
- * <p>Of equal members the last one counts. Integers of 64 bits are exact; every other number is a double, a decimal
- * node that prints the way the API writes it: {@code 1.0} as 1, {@code 1e20} as 100000000000000000000. At most 100 duplicates are reported, each once.
+ * <p>The last duplicate wins. 64-bit integers are exact. Every other number is a double, held in a decimal node that
+ * prints as in Kubernetes: {@code 1.0} as 1, {@code 1e20} as 100000000000000000000. At most 100 duplicates are
+ * reported, each once.
  *
  * @param root the tree
  * @param duplicates paths such as {@code spec.ports[0].name}, in the order found
@@ -33,8 +34,8 @@ public record JsonDocument(JsonNode root, List<String> duplicates) {
     private static final int MAX_DUPLICATES = 100;
 
     /**
-     * Bytes that are no JSON are a bad request whose message says what is wrong with them, in the words of Go's decoder. Bytes that are
-     * no UTF-8 are read as the replacement character.
+     * Parses a document. Malformed JSON is a bad request with the message of Go's decoder. Invalid UTF-8 becomes the
+     * replacement character.
      */
     public static JsonDocument read(byte[] bytes) {
         Set<String> duplicates = new LinkedHashSet<>();
@@ -109,7 +110,7 @@ public record JsonDocument(JsonNode root, List<String> duplicates) {
         return Numbers.of(value);
     }
 
-    /** Where the reader is; a path is only spelled out for a duplicate. */
+    /** The parser's position, which is formatted as a path only for a duplicate. */
     private record Step(@Nullable Step parent, String name, int index) {
 
         @Override

@@ -3,10 +3,10 @@ package io.davit.model.json;
 import java.util.BitSet;
 
 /**
- * Says why a text is no JSON, in the words that Go's {@code encoding/json} uses and Kubernetes users know:
- * {@code invalid character '}' looking for beginning of object key string}.
+ * Describes JSON syntax errors with the messages of Go's {@code encoding/json}, such as {@code invalid character '}'
+ * looking for beginning of object key string}.
  *
- * <p>It reads a text once, after a parser has refused it, and keeps only a stack of bits.
+ * <p>It scans the input once, after a parser has rejected it, and keeps only a stack of bits.
  */
 final class JsonSyntax {
 

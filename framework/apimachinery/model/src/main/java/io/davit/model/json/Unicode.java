@@ -8,9 +8,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * Replaces invalid Unicode in texts from clients with U+FFFD, like Kubernetes.
+ * Replaces invalid Unicode in client input with U+FFFD, as Kubernetes does.
  *
- * <p>Clients that cut a text within an emoji send half a surrogate pair; others send the bytes of another encoding.
+ * <p>Clients that truncate a string within an emoji send an unpaired surrogate, and others send bytes in another
+ * encoding.
  *
  * @see <a href="https://pkg.go.dev/encoding/json#Unmarshal">What Go does with invalid UTF-8 and surrogate pairs</a>
  */
@@ -44,8 +45,8 @@ public final class Unicode {
     }
 
     /**
-     * JSON in UTF-8 whose strings are Unicode: the same array when they were already. A byte-order mark goes, and JSON in UTF-16 that has one
-     * is read. Bytes outside of strings stay as they are, for the parser to refuse.
+     * Returns UTF-8 JSON whose strings are valid Unicode, or the same array if they already are. A byte order mark is
+     * removed, and UTF-16 with one is decoded. Bytes outside strings are left for the parser to reject.
      */
     public static byte[] json(byte[] json) {
         byte[] utf8 = withoutMark(json);
@@ -99,7 +100,10 @@ public final class Unicode {
         return out.toByteArray();
     }
 
-    /** How many bytes the character at a place takes, escaped or not; 0 when its first byte belongs to none, negative for half a pair. */
+    /**
+     * Returns the byte length of the possibly escaped character at an offset: 0 for an invalid first byte, negative for
+     * an unpaired surrogate.
+     */
     private static int width(byte[] json, int at) {
         int first = json[at];
         if (first < 0) {

@@ -26,7 +26,7 @@ public final class Meta {
         return new Meta(object);
     }
 
-    /** The metadata node, made when absent. */
+    /** Returns the metadata node, creating it if it is absent. */
     public ObjectNode node() {
         if (object.get("metadata") instanceof ObjectNode metadata) {
             return metadata;

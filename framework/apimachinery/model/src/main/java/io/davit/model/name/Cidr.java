@@ -16,17 +16,17 @@ public record Cidr(Ip address, int length) {
     /** Bits before an IPv4 address that is written as IPv6. */
     private static final int MAPPED = 96;
 
-    /** Reads a block leniently, see {@link Ip#lenient}; null when it is none. */
+    /** Parses a CIDR leniently, as {@link Ip#lenient} does. Returns null if it is invalid. */
     public static @Nullable Cidr lenient(String text) {
         return read(text, true);
     }
 
-    /** Parses a block strictly: no leading zeros, no IPv4 in IPv6 form. Null when the text is no block. */
+    /** Parses a CIDR strictly, without leading zeros or IPv4-mapped addresses. Returns null if it is invalid. */
     public static @Nullable Cidr strict(String text) {
         return read(text, false);
     }
 
-    /** What is wrong with a text as a block, leniently. */
+    /** Returns the errors of a lenient parse. */
     public static List<String> check(String text) {
         return lenient(text) == null ? List.of(INVALID) : List.of();
     }

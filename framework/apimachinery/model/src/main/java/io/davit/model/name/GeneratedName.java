@@ -3,7 +3,7 @@ package io.davit.model.name;
 import java.security.SecureRandom;
 import java.util.random.RandomGenerator;
 
-/** Names that end in five random characters. */
+/** Generates names with a five-character random suffix, for {@code generateName}. */
 public final class GeneratedName {
 
     /** Letters and digits that form no words. */

@@ -23,18 +23,18 @@ public record Ip(byte[] bytes) {
         return bytes.clone();
     }
 
-    /** Parses an address; IPv4 numbers may have leading zeros, and IPv4 may be written as IPv6. Null when the text is no address. */
+    /** Parses an address, allowing leading zeros and IPv4-mapped addresses. Returns null if it is invalid. */
     public static @Nullable Ip lenient(String text) {
         return IpText.read(text, true);
     }
 
-    /** Parses an address strictly: RFC 4291, or dotted decimal without leading zeros. Null when the text is no address. */
+    /** Parses an address strictly: RFC 4291, or dotted decimal without leading zeros. Returns null if it is invalid. */
     public static @Nullable Ip strict(String text) {
         Ip ip = IpText.read(text, false);
         return ip == null || ip.isV4() && text.indexOf(':') >= 0 ? null : ip;
     }
 
-    /** Parses an address without leading zeros; IPv4 may be written as IPv6. Null when the text is no address. */
+    /** Parses an address without leading zeros, allowing IPv4-mapped addresses. Returns null if it is invalid. */
     public static @Nullable Ip standard(String text) {
         return IpText.read(text, false);
     }

@@ -3,7 +3,7 @@ package io.davit.model.name;
 import io.davit.model.error.Quoted;
 
 /**
- * The error message of Go's parser for a text that is no IP address.
+ * Produces the error messages of Go's parser for invalid IP addresses.
  *
  * @see <a href="https://pkg.go.dev/net/netip#ParseAddr">The words, which are Go's</a>
  */
@@ -11,7 +11,7 @@ public final class IpFault {
 
     private IpFault() {}
 
-    /** What is wrong with a text that {@link Ip#standard} does not read. */
+    /** Returns the error for a string that {@link Ip#standard} rejects. */
     public static String of(String text) {
         for (int i = 0; i < text.length(); i++) {
             switch (text.charAt(i)) {
@@ -25,7 +25,7 @@ public final class IpFault {
                     return "missing IPv6 address";
                 }
                 default -> {
-                    // goes on to what tells the family
+                    // continue to the character that identifies the family
                 }
             }
         }

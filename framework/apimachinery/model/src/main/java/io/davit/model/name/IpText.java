@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Reads and writes the texts of IP addresses. */
+/** Parses and formats IP addresses. */
 final class IpText {
 
     private static final int V6_GROUPS = 8;

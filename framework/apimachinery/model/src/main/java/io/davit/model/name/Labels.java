@@ -5,10 +5,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What the API accepts as keys and values of labels, keys of annotations, and other qualified names. Every method answers what is
- * wrong, in the words of the API; an empty list means that the value is right.
+ * Validates label keys and values, annotation keys and other qualified names. Each method returns Kubernetes' error
+ * messages, or an empty list if the value is valid.
  *
- * @see <a href="https://kubernetes.io/docs/concepts/overview/working-with-objects/labels/#syntax-and-character-set">Labels</a>
+ * @see <a
+ *     href="https://kubernetes.io/docs/concepts/overview/working-with-objects/labels/#syntax-and-character-set">Labels</a>
  */
 public final class Labels {
 
@@ -41,7 +42,7 @@ public final class Labels {
         return wrong;
     }
 
-    /** At most 63 bytes, perhaps none. */
+    /** Validates a label value, which has at most 63 bytes and may be empty. */
     public static List<String> value(String value) {
         return check(value, VALUE, "");
     }
@@ -59,7 +60,7 @@ public final class Labels {
 
     private static List<String> name(String name) {
         if (name.isEmpty()) {
-            // The empty name breaks the pattern too; both are said.
+            // An empty name also fails the pattern, and both errors are reported.
             return List.of("name part must be non-empty", "name part " + NAME_PART.message());
         }
         return check(name, NAME_PART, "name part ");

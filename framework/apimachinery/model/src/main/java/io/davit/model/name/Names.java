@@ -5,8 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What the API accepts as names. Every method answers what is wrong with a value, in the words of the API; an empty list means
- * that it is right.
+ * Validates names. Each method returns Kubernetes' error messages, or an empty list if the value is valid.
  *
  * @see <a href="https://kubernetes.io/docs/concepts/overview/working-with-objects/names/">Object names and IDs</a>
  */
@@ -76,7 +75,7 @@ public final class Names {
     public static List<String> dns1123Label(String value) {
         List<String> wrong = tooLong(value, LABEL_MAX);
         if (!DNS_1123_LABEL.matches(value)) {
-            // A name that would do with dots is told about labels only: that is where dots are the mistake.
+            // A valid subdomain gets a specific message about its dots.
             wrong.add(DNS_1123_SUBDOMAIN.matches(value) ? "must not contain dots" : DNS_1123_LABEL.message());
         }
         return wrong;
@@ -87,7 +86,7 @@ public final class Names {
         return check(value, SUBDOMAIN_MAX, DNS_1123_SUBDOMAIN);
     }
 
-    /** As {@link #dns1123Subdomain}, of kinds whose rules are declared with their types: their limit speaks of bytes. */
+    /** Like {@link #dns1123Subdomain}, for kinds with declarative validation, whose length error says bytes. */
     public static List<String> longName(String value) {
         List<String> wrong = new ArrayList<>();
         if (value.length() > SUBDOMAIN_MAX) {
@@ -212,7 +211,7 @@ public final class Names {
         return wrong;
     }
 
-    /** Changeable, empty when short enough. */
+    /** Returns a mutable list, which is empty if the value is short enough. */
     private static List<String> tooLong(String value, int max) {
         List<String> wrong = new ArrayList<>();
         if (value.length() > max || value.getBytes(StandardCharsets.UTF_8).length > max) {

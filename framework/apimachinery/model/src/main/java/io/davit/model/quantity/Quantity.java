@@ -8,10 +8,10 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An amount of a resource: a decimal number with the notation it was given in. Immutable.
+ * An immutable resource quantity: a decimal number and its notation.
  *
- * <p>Two quantities are equal when their amounts are; {@link #toString} is the text the API answers with. Parsing rounds up to
- * nano units and caps binary amounts at 2<sup>63</sup>-1.
+ * <p>Quantities are equal if their amounts are, and {@link #toString} returns the API's serialization. Parsing rounds
+ * up to nano units and caps binary amounts at 2<sup>63</sup>-1.
  *
  * @see <a href="https://kubernetes.io/docs/reference/kubernetes-api/common-definitions/quantity/">Quantity</a>
  */
@@ -57,9 +57,9 @@ public final class Quantity implements Comparable<Quantity> {
     }
 
     /**
-     * Blanks around the text are ignored.
+     * Parses a quantity, ignoring surrounding whitespace.
      *
-     * @throws QuantityFormatException if the text is no quantity
+     * @throws QuantityFormatException if the string is not a quantity
      */
     public static Quantity parse(String text) {
         String trimmed = text.strip();
@@ -156,8 +156,8 @@ public final class Quantity implements Comparable<Quantity> {
     }
 
     /**
-     * The number as a long where it was written as one, with or without a larger unit: {@code 2} and {@code 4Ki}, but neither
-     * {@code 1.0} nor {@code 1000m}, nor what takes more than 64 bits on the way.
+     * Returns the value if it was written as an integer, like Go's {@code AsInt64}: {@code 2} and {@code 4Ki}, but not
+     * {@code 1.0}, {@code 1000m} or anything that overflows 64 bits.
      */
     public OptionalLong wholeNumber() {
         if (!small || amount.scale() > 0) {

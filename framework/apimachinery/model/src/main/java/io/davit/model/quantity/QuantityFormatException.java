@@ -1,6 +1,6 @@
 package io.davit.model.quantity;
 
-/** A text that is no quantity, in the words of the API. */
+/** Thrown for an invalid quantity, with Kubernetes' message. */
 public final class QuantityFormatException extends IllegalArgumentException {
 
     private static final long serialVersionUID = 1L;
@@ -14,7 +14,6 @@ public final class QuantityFormatException extends IllegalArgumentException {
         super(message);
     }
 
-    /** What is wrong. */
     public String message() {
         String message = getMessage();
         return message == null ? SHAPE : message;

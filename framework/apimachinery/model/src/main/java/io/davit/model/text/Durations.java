@@ -9,7 +9,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Lengths of time such as {@code 1h30m}, and the freer texts that the format {@code duration} of schemas allows.
+ * Parses durations such as {@code 1h30m}, and the lenient syntax of the OpenAPI {@code duration} format.
  *
  * @see <a href="https://pkg.go.dev/time#ParseDuration">The form, which is Go's</a>
  */
@@ -35,7 +35,7 @@ public final class Durations {
             "h",
             HOUR);
 
-    /** Words of the freer form; any word that begins with the last one of its line counts too. */
+    /** The unit names of the lenient syntax. The last name of each unit also matches as a prefix. */
     private static final List<Word> WORDS = List.of(
             new Word(1L, List.of("ns", "nano")),
             new Word(1_000L, List.of("us", "µs", "micro")),
@@ -73,8 +73,8 @@ public final class Durations {
     }
 
     /**
-     * Reads what the format {@code duration} allows: as {@link #parse}, or any text that has a number with a unit in it somewhere, up to
-     * weeks and in words. What doesn't fit in 64 bits of nanoseconds wraps around, as it does in Kubernetes.
+     * Parses the {@code duration} format: the syntax of {@link #parse}, or any string that contains a number with a
+     * unit, up to weeks and including words. Values beyond 64 bits of nanoseconds wrap around, as in Kubernetes.
      */
     public static Duration parseFreely(String text) throws UnreadableException {
         try {

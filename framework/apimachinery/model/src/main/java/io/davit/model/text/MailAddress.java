@@ -7,7 +7,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Whether a text is one mail address, with or without a name: {@code Ann <ann@example.com>}. Letters beyond ASCII are fine.
+ * Validates a single email address with an optional display name, such as {@code Ann <ann@example.com>}. Non-ASCII
+ * letters are allowed.
  *
  * @see <a href="https://www.rfc-editor.org/rfc/rfc5322#section-3.4">RFC 5322, address specification</a>
  */
@@ -73,7 +74,7 @@ public final class MailAddress {
         }
     }
 
-    /** {@code name@host}; stays where it was when there is none. */
+    /** Consumes {@code name@host}, or leaves the position unchanged. */
     private boolean specification() {
         int start = at;
         skipBlanks();
@@ -95,7 +96,7 @@ public final class MailAddress {
         return true;
     }
 
-    /** Words up to what is no word; at least one. */
+    /** Consumes one or more words. */
     private boolean phrase() {
         for (int words = 0; ; words++) {
             if (words > 0 && !skipComments()) {
@@ -113,7 +114,9 @@ public final class MailAddress {
         }
     }
 
-    /** How many characters there are between quotes; negative, without a step, when they don't fit there. */
+    /**
+     * Consumes a quoted string and returns its length, or returns a negative number without advancing if it is invalid.
+     */
     private int quoted() {
         int length = 0;
         for (int i = at + 1; i < text.length(); i++) {

@@ -18,7 +18,7 @@ import java.util.List;
  */
 public record Timestamp(LocalDateTime local, int offset) {
 
-    /** The forms that are read, named by how they write the second of January 2006, 15:04:05. */
+    /** The supported layouts, written with Go's reference time. */
     public enum Form {
         /** RFC 3339; a fraction may follow the seconds. */
         SECONDS("2006-01-02T15:04:05Z07:00"),
@@ -36,7 +36,7 @@ public record Timestamp(LocalDateTime local, int offset) {
         }
     }
 
-    /** What schemas take for a {@code date-time}. */
+    /** The layouts that the {@code date-time} format accepts. */
     private static final List<Form> DATE_TIMES = List.of(Form.SECONDS, Form.LOCAL);
 
     private static final DateTimeFormatter MICROS =
@@ -51,7 +51,7 @@ public record Timestamp(LocalDateTime local, int offset) {
         return new Reader(text, form).read();
     }
 
-    /** What a field of the format {@code date-time} holds, with or without a zone; empty means the beginning of 1970. */
+    /** Parses a {@code date-time} field, with or without a zone. An empty string is the Unix epoch. */
     public static Timestamp parseDateTime(String text) throws UnreadableException {
         if (text.isEmpty()) {
             return new Timestamp(LocalDateTime.of(1970, 1, 1, 0, 0), 0);
@@ -79,7 +79,7 @@ public record Timestamp(LocalDateTime local, int offset) {
                 : instant().atOffset(ZoneOffset.UTC);
     }
 
-    /** As Go's package {@code time} quotes texts: every byte that is no printable ASCII becomes a number. */
+    /** Quotes a string as Go's {@code time} package does, escaping every byte that is not printable ASCII. */
     static String quoted(String text) {
         StringBuilder out = new StringBuilder("\"");
         for (byte each : text.getBytes(StandardCharsets.UTF_8)) {

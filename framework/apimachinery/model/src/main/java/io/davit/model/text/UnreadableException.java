@@ -1,6 +1,6 @@
 package io.davit.model.text;
 
-/** A text cannot be parsed. The message is that of Go's parsers, which API responses quote. */
+/** Thrown if a string cannot be parsed. The message is that of Go's parsers, which API responses quote. */
 public final class UnreadableException extends Exception {
 
     private static final long serialVersionUID = 1;

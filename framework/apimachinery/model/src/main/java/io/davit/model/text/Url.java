@@ -60,12 +60,15 @@ public record Url(
                 written);
     }
 
-    /** Reads what a request may name: something absolute, or a path from the root. A number sign is a character like others. */
+    /**
+     * Parses an absolute URL or an absolute path, like Go's {@code ParseRequestURI}. A number sign has no special
+     * meaning.
+     */
     public static Url parseRequest(String text) throws UnreadableException {
         return new UrlReader(text).read(true);
     }
 
-    /** Whether a request may name it. */
+    /** Returns whether the string is a valid request URI. */
     public static boolean isRequest(String text) {
         try {
             parseRequest(text);
@@ -116,7 +119,7 @@ public record Url(
         return values;
     }
 
-    /** Put together again: two URLs are equal when this is. */
+    /** Reassembles the URL. Two URLs are equal if their results are. */
     public String text() {
         StringBuilder text = new StringBuilder();
         if (!scheme.isEmpty()) {
@@ -142,7 +145,7 @@ public record Url(
         if (!escaped.isEmpty() && escaped.charAt(0) != '/' && !host.isEmpty()) {
             text.append('/');
         }
-        // what would read as a scheme must not
+        // keep the first segment from being read as a scheme
         int slash = escaped.indexOf('/');
         if (text.isEmpty() && (slash < 0 ? escaped : escaped.substring(0, slash)).indexOf(':') >= 0) {
             text.append("./");

@@ -6,7 +6,7 @@ import io.davit.model.name.IpFault;
 import io.davit.model.text.UrlEscapes.Part;
 import java.util.Locale;
 
-/** Takes one URL apart, from left to right. */
+/** Parses one URL from left to right. */
 final class UrlReader {
 
     private final String whole;
@@ -19,7 +19,9 @@ final class UrlReader {
         return new UnreadableException("parse " + Quoted.of(text) + ": " + what);
     }
 
-    /** @param request whether only what a request may name will do */
+    /**
+     * @param request whether only a request URI is accepted
+     */
     Url read(boolean request) throws UnreadableException {
         try {
             return url(request);

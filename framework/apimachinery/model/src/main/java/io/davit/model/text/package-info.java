@@ -1,4 +1,4 @@
-/** Texts that stand for a time, a duration, a URL, a mail address or a time zone: each has one reader, which agrees with Kubernetes'. */
+/** Parsers for timestamps, durations, URLs, email addresses and time zones that match those of Kubernetes. */
 @NullMarked
 package io.davit.model.text;
 

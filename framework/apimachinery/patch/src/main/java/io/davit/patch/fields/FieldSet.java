@@ -12,8 +12,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A set of paths into an object, as a tree: at each step, which elements are members, and which have members below them. The
- * operations answer new sets.
+ * A set of field paths stored as a trie, like {@code fieldpath.Set} of structured-merge-diff. Set operations return new
+ * sets.
  *
  * @see <a href="https://kubernetes.io/docs/reference/using-api/server-side-apply/">Server-side apply</a>
  */
@@ -22,7 +22,7 @@ public final class FieldSet {
     private final TreeSet<PathElement> members = new TreeSet<>();
     private final TreeMap<PathElement, FieldSet> children = new TreeMap<>();
 
-    /** The set that {@code fieldsV1} says; null when it is malformed. */
+    /** Parses {@code fieldsV1}, or returns null if it is malformed. */
     public static @Nullable FieldSet parse(JsonNode fieldsV1) {
         FieldSet set = new FieldSet();
         for (Map.Entry<String, JsonNode> field : fieldsV1.properties()) {
@@ -70,12 +70,12 @@ public final class FieldSet {
         return members.isEmpty() && children.isEmpty();
     }
 
-    /** For building a set; a set that somebody else has seen must not change any more. */
+    /** Adds a member. Only for building a set that has not been shared yet. */
     public void add(PathElement element) {
         members.add(element);
     }
 
-    /** For building a set: with everything that another set has. */
+    /** Adds all members of another set. Only for building a set. */
     public void addAll(FieldSet other) {
         members.addAll(other.members);
         children.putAll(other.children);

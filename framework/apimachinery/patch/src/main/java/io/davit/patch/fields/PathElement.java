@@ -13,11 +13,11 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * One step into an object: a field, an element of a keyed list, a value of a set, or a place in a list. Its text is the one of
- * {@code fieldsV1}: {@code f:name}, {@code k:{"name":"x"}}, {@code v:"x"}, {@code i:0}. Steps are ordered as upstream orders them:
- * fields, keys, values, places.
+ * One segment of a field path: a field, a list element by key, a set value or a list index. In {@code fieldsV1} they
+ * are written as {@code f:name}, {@code k:{"name":"x"}}, {@code v:"x"} and {@code i:0}, and they sort in that order.
  *
- * @see <a href="https://kubernetes.io/docs/reference/kubernetes-api/common-definitions/object-meta/">FieldsV1 in ObjectMeta</a>
+ * @see <a href="https://kubernetes.io/docs/reference/kubernetes-api/common-definitions/object-meta/">FieldsV1 in
+ *     ObjectMeta</a>
  */
 public final class PathElement implements Comparable<PathElement> {
 
@@ -60,7 +60,7 @@ public final class PathElement implements Comparable<PathElement> {
         return text.length() >= 2 && text.charAt(1) == ':' && KINDS.indexOf(text.charAt(0)) < 0;
     }
 
-    /** Null for a text that is none. */
+    /** Parses an element, or returns null if it is malformed. */
     public static @Nullable PathElement parse(String text) {
         if (text.length() < 2 || text.charAt(1) != ':') {
             return null;

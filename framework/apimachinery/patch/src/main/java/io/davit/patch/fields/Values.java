@@ -13,7 +13,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** Equality and order of JSON values, for which 1 and 1.0 are the same number, however they are held. */
 public final class Values {
 
-    /** Numbers come first, then texts, truth values, nulls, and everything that has values in it. */
+    /** The sort order of types: numbers, strings, booleans, nulls, then containers. */
     private static final List<Class<?>> ORDER = List.of(Number.class, String.class, Boolean.class);
 
     private Values() {}
@@ -64,7 +64,7 @@ public final class Values {
                 : DecimalNode.valueOf(number);
     }
 
-    /** JSON as upstream writes it: safe within HTML. */
+    /** Returns HTML-escaped JSON, as Kubernetes writes it. */
     public static String text(JsonNode value) {
         String json = Json.text(value);
         return json.chars().noneMatch(Values::isUnsafe)

@@ -24,7 +24,7 @@ final class Conflicts extends Exception {
         this.owners = owners;
     }
 
-    /** What is left when some fields may be changed; null when nothing is. */
+    /** Returns the conflicts without the allowed fields, or null if none remain. */
     @Nullable
     Conflicts without(FieldSet allowed) {
         TreeMap<Manager.Id, Manager> left = new TreeMap<>();
@@ -37,7 +37,7 @@ final class Conflicts extends Exception {
         return left.isEmpty() ? null : new Conflicts(left);
     }
 
-    /** The refusal, with one cause for each field of each owner. */
+    /** Returns the 409 error, with one cause per field and owner. */
     ApiException refusal() {
         List<Cause> causes = new ArrayList<>();
         List<String> lines = new ArrayList<>();

@@ -50,7 +50,10 @@ final class LastApplied {
         return applied.fields().difference(since.written()).difference(since.removed());
     }
 
-    /** Writes what kubectl applies into the annotation, where the object has one; an annotation that is too long goes. */
+    /**
+     * Updates an existing annotation with the configuration that kubectl applies, or removes it if it would be too
+     * long.
+     */
     static void keepUpToDate(ObjectNode object, ObjectNode applied, Manager applier) {
         if (!applier.name().equals(KUBECTL) || annotation(object).isEmpty()) {
             return;

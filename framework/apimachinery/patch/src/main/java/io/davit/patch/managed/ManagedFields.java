@@ -16,9 +16,10 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The managers of an object: read from its metadata, brought up to date with a write, and written back.
+ * Maintains an object's {@code managedFields}: decodes them, updates them for a write, and encodes them.
  *
- * @see <a href="https://kubernetes.io/docs/reference/using-api/server-side-apply/#field-management">Field management</a>
+ * @see <a href="https://kubernetes.io/docs/reference/using-api/server-side-apply/#field-management">Field
+ *     management</a>
  */
 public final class ManagedFields {
 
@@ -57,14 +58,14 @@ public final class ManagedFields {
     private ManagedFields() {}
 
     /**
-     * Writes into the new object's metadata who owns what after a create, a PUT or a PATCH that is no apply.
+     * Records field ownership in the new object after a create, a PUT or a non-apply PATCH.
      *
-     * <p>An update of an object that nobody manages leaves it so. Entries that the client sent replace the present ones; malformed
-     * entries do not count; an empty list, or one empty entry, clears them.
+     * <p>An object without managed fields stays without them on update. Entries sent by the client replace the current
+     * ones, malformed entries are ignored, and an empty list or a single empty entry clears them.
      *
-     * @param before the object before, in the version of the request; for a new one what its kind is without any content
-     * @param after the object as the client wants it, defaults included; changed in place
-     * @param now the present time, as timestamps show it
+     * @param before the old object in the request's version, or the kind's empty object for a create
+     * @param after the requested object with defaults, which is modified in place
+     * @param now the current timestamp
      */
     public static void update(ObjectNode before, ObjectNode after, Versions versions, Manager writer, String now) {
         boolean isNew = before.path("metadata").path("uid").asString("").isEmpty();
@@ -76,7 +77,7 @@ public final class ManagedFields {
         try {
             write(after, OldestUpdaters.capped(updated(before, after, versions, writer, now, present)));
         } catch (ApiException e) {
-            // entries in a version that cannot be read would block every write: an update starts the record anew
+            // entries in an unreadable version would block every write, so an update resets them
             metadata(after).remove(FIELD);
         }
     }
@@ -99,13 +100,13 @@ public final class ManagedFields {
     }
 
     /**
-     * The object after an apply, with its new managers.
+     * Returns the result of a server-side apply, with updated managers.
      *
-     * @param live the object before, in the version of the request; for a new one what its kind is without any content
-     * @param empty what the kind is without any content
-     * @param now the present time, as timestamps show it
-     * @throws ApiException a conflict, with a cause for each field that others own, unless it is forced; a bad request for an object
-     *     that is not what its schema says
+     * @param live the old object in the request's version, or the kind's empty object for a create
+     * @param empty the kind's empty object
+     * @param now the current timestamp
+     * @throws ApiException a conflict with one cause per field that others own, unless forced; a bad request if the
+     *     object does not match its schema
      */
     public static ObjectNode apply(
             ObjectNode live,
@@ -211,7 +212,7 @@ public final class ManagedFields {
                         : first.path(name).equals(second.path(name)));
     }
 
-    /** What the client says of the managers, where it says something that can be read. */
+    /** Returns the managers that the client sent, if they are valid. */
     private static Managers sent(ObjectNode before, ObjectNode after) {
         JsonNode sent = after.path("metadata").path(FIELD);
         if (sent.isArray()

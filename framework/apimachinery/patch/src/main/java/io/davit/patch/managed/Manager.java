@@ -27,7 +27,10 @@ public record Manager(
             .thenComparing(Manager::apiVersion)
             .thenComparing(Manager::subresource);
 
-    /** What tells writers apart. An applier is the same one in every version; of an updater there is one for each. */
+    /**
+     * The identity of a manager. An applier is the same across API versions, whereas an updater has one identity per
+     * version.
+     */
     record Id(String name, String operation, String apiVersion, String subresource) implements Comparable<Id> {
 
         private static final Comparator<Id> ORDER = Comparator.comparing(Id::name)
@@ -41,12 +44,12 @@ public record Manager(
         }
     }
 
-    /** Somebody who applies, and does not own anything yet. */
+    /** Creates an Apply manager without fields. */
     public static Manager applier(String name, String apiVersion, String subresource) {
         return new Manager(name, APPLY, apiVersion, subresource, "", new FieldSet());
     }
 
-    /** Somebody who updates, and does not own anything yet. */
+    /** Creates an Update manager without fields. */
     public static Manager updater(String name, String apiVersion, String subresource) {
         return new Manager(name, UPDATE, apiVersion, subresource, "", new FieldSet());
     }

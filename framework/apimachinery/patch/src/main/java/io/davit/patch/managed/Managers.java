@@ -57,7 +57,7 @@ final class Managers {
         return all.get(id);
     }
 
-    /** With a manager, who replaces one with the same name and way of writing. */
+    /** Returns a copy with the manager added, replacing one with the same identity. */
     Managers with(Manager manager) {
         TreeMap<Manager.Id, Manager> next = new TreeMap<>(all);
         next.put(manager.id(), manager);
@@ -82,7 +82,7 @@ final class Managers {
         return new Managers(next);
     }
 
-    /** One manager with other fields; gone when nothing is left. */
+    /** Changes the fields of one manager, and removes it if none remain. */
     Managers mapOne(Manager.Id id, Function<FieldSet, FieldSet> change) {
         Manager manager = all.get(id);
         if (manager == null) {

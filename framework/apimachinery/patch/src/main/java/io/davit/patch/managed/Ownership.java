@@ -10,12 +10,12 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The algebra of owning fields.
+ * The field ownership rules of server-side apply, like {@code merge.Updater} of structured-merge-diff.
  *
- * <p>Who writes a field owns it. An update takes fields from their owners. An apply owns exactly what it mentions: it conflicts with
- * owners whose values it would change, shares fields whose values it leaves, and removes what it mentioned last time, does not mention
- * any more, and nobody else owns. Each manager's paths are in a version of their own, so objects are converted to it before anything is
- * decided about them.
+ * <p>A writer owns the fields that it writes. An update takes fields from their owners. An apply owns exactly the
+ * fields that it specifies: it conflicts with owners whose values it would change, shares fields whose values it keeps,
+ * and removes fields that it no longer specifies and no other manager owns. Each manager's paths are in its own API
+ * version, so objects are converted to that version first.
  *
  * @see <a href="https://kubernetes.io/docs/reference/using-api/server-side-apply/">Server-side apply</a>
  */
@@ -37,8 +37,8 @@ final class Ownership {
     /**
      * The outcome of an update.
      *
-     * @param others every manager as it was, without what is otherwise now
-     * @param written what is otherwise now, and so is the writer's
+     * @param others the existing managers without the changed fields
+     * @param written the changed fields, which the writer now owns
      */
     record Updated(Managers others, FieldSet written) {}
 
@@ -114,8 +114,8 @@ final class Ownership {
     }
 
     /**
-     * The merged object without what the applier has left: fields that it owned before and that nobody, itself included, owns now. What
-     * was never the applier's stays, also in maps and lists that are.
+     * Prunes the fields that the applier owned before and that no manager owns now. Fields that it never owned are
+     * kept, even inside maps and lists that it did own.
      */
     private Typed withoutLeft(Typed merged, Manager before, Managers managers) {
         Typed all = in(merged, before.apiVersion());
@@ -133,7 +133,7 @@ final class Ownership {
         return result == null ? merged : result;
     }
 
-    /** The pruned object with everything again that is somebody's in some version. */
+    /** Adds back to the pruned object all fields that any manager owns in any version. */
     private Typed withOwned(Typed all, Typed pruned, String firstVersion, Managers managers) {
         TreeMap<String, FieldSet> owned = new TreeMap<>();
         managers.all().forEach(manager -> owned.merge(manager.apiVersion(), manager.fields(), FieldSet::union));
@@ -154,7 +154,7 @@ final class Ownership {
         return all.without(all.withNamedFields(all.fields()).difference(kept));
     }
 
-    /** The managers after changes of the schema. Versions that are gone take their managers with them. */
+    /** Reconciles the managers with schema changes, and drops those whose version no longer exists. */
     private Managers reconciled(Typed live, Managers managers) {
         return managers.map(manager -> {
             Typed there = in(live, manager.apiVersion());

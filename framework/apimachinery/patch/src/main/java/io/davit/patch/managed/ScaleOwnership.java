@@ -8,8 +8,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 
 /**
- * Who owns the replicas of an object, seen as owners of its Scale. Writing the Scale changes the owners of the object's own replicas;
- * what is recorded for that has no time.
+ * Maps the ownership of an object's replicas field to and from its Scale subresource. Entries recorded for a write to
+ * the Scale have no timestamp.
  *
  * @see <a href="https://kubernetes.io/docs/reference/kubernetes-api/autoscaling-resources/scale-v1/">Scale</a>
  */

@@ -5,7 +5,7 @@ import io.davit.patch.typed.Type;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The versions that an object's kind has: what an object looks like in each, and what a way of writing cannot change there. */
+/** The API versions of a kind: their types, conversions and reset fields. */
 public interface Versions {
 
     /** The type of the kind in a version; null where the kind has no such version any more. */
@@ -19,6 +19,6 @@ public interface Versions {
      */
     ObjectNode convert(ObjectNode object, String from, String to);
 
-    /** What this way of writing leaves as it is, such as the status when the main resource is written. */
+    /** Returns the fields that this write cannot change, such as the status in a write to the main resource. */
     FieldSet reset(String apiVersion);
 }

@@ -1,4 +1,4 @@
-/** Who owns which field: the managers of an object, what an update takes from them, and what an apply may. */
+/** Field management: {@code managedFields} and the ownership rules for updates and server-side apply. */
 @NullMarked
 package io.davit.patch.managed;
 

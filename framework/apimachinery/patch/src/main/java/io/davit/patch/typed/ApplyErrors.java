@@ -23,7 +23,9 @@ final class ApplyErrors {
         this.nulls = nulls;
     }
 
-    /** @param nulls whether to complain of nulls too */
+    /**
+     * @param nulls whether to report nulls too
+     */
     static List<String> about(ObjectNode object, Type type, boolean nulls) {
         ApplyErrors complaints = new ApplyErrors(nulls);
         complaints.fields("", object, type);
@@ -94,7 +96,7 @@ final class ApplyErrors {
         }
     }
 
-    /** Why an element cannot be told from others. */
+    /** Returns the reason why a list element has no valid key. */
     private static @Nullable String unnamed(JsonNode item, Type type) {
         if (type.isSet()) {
             return item.isNull()

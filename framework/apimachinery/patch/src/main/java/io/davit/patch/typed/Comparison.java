@@ -37,7 +37,7 @@ public record Comparison(FieldSet added, FieldSet modified, FieldSet removed) {
         return new Comparison(new FieldSet(), new FieldSet(), new FieldSet());
     }
 
-    /** Everything that is there or is otherwise now. */
+    /** Returns the added and modified fields. */
     public FieldSet written() {
         return added.union(modified);
     }
@@ -91,7 +91,7 @@ public record Comparison(FieldSet added, FieldSet modified, FieldSet removed) {
         }
     }
 
-    /** Compares two values of one form; answers whether they were compared as a whole. */
+    /** Compares two values of the same form, and returns whether they were compared atomically. */
     private boolean compare(
             PathElement element, @Nullable JsonNode before, @Nullable JsonNode after, Type type, Form form) {
         boolean leaf = switch (form) {
@@ -128,7 +128,7 @@ public record Comparison(FieldSet added, FieldSet modified, FieldSet removed) {
         }
     }
 
-    /** Elements that come twice are one value together: it appears, changes or goes as a whole. */
+    /** Duplicate elements are treated as one atomic value. */
     private void element(PathElement element, List<JsonNode> before, List<JsonNode> after, Type items) {
         @Nullable JsonNode old = before.isEmpty() ? null : before.getFirst();
         @Nullable JsonNode now = after.isEmpty() ? null : after.getFirst();

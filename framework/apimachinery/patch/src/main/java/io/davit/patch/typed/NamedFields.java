@@ -4,7 +4,7 @@ import io.davit.patch.fields.FieldSet;
 import io.davit.patch.fields.PathElement;
 import org.jspecify.annotations.Nullable;
 
-/** Sets tell of a struct's field only by what is below it; here such fields become members too. */
+/** Adds to a set the struct fields that it contains only through their descendants. */
 final class NamedFields {
 
     private NamedFields() {}

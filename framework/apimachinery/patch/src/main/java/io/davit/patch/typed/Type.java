@@ -9,10 +9,9 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * What a schema says about owning a value: whether it is owned as a whole or by its parts, and what those are.
+ * The merge topology of a value according to its schema: whether it is atomic or granular, and the types of its parts.
  *
- * <p>Where the schema says nothing, maps are owned field by field and lists as a whole. Unknown fields are allowed below a schema that
- * preserves them.
+ * <p>By default, maps are granular and lists are atomic. Unknown fields are allowed below a schema that preserves them.
  *
  * @see <a href="https://kubernetes.io/docs/reference/using-api/server-side-apply/#merge-strategy">Merge strategy</a>
  */
@@ -48,7 +47,7 @@ public final class Type {
         return new Type(schema, keepsUnknown, true, metadata);
     }
 
-    /** How a value of this type is looked at; a null or a value of the wrong kind like the type's first choice. */
+    /** Returns how a value of this type is merged. Null and mistyped values use the type's primary form. */
     Form form(@Nullable JsonNode value) {
         boolean any = schema.type().isEmpty();
         boolean map = any || schema.type().equals("object");
@@ -80,7 +79,7 @@ public final class Type {
         return schema.properties().isEmpty() && schema.additionalProperties() == null;
     }
 
-    /** An object of any kind within another: nobody looks into it. */
+    /** Returns whether this is an opaque embedded object. */
     private boolean isRaw() {
         return schema.reference().endsWith(".runtime.RawExtension");
     }
@@ -122,8 +121,8 @@ public final class Type {
     }
 
     /**
-     * The step to an element of a list that is no whole; null for an element that cannot be told from others, because it is null, has
-     * no key, or is of the wrong kind.
+     * Returns the path element for an item of an associative list, or null if the item is null, lacks its keys or has
+     * the wrong type.
      */
     @Nullable
     PathElement element(JsonNode item) {
@@ -154,7 +153,7 @@ public final class Type {
         return schema.listType() == ListType.SET;
     }
 
-    /** What is wrong with a scalar; null when nothing is. */
+    /** Returns the type error of a scalar, or null if it is valid. */
     @Nullable
     String complaint(JsonNode value) {
         boolean container = value.isContainer() || value.isNull();

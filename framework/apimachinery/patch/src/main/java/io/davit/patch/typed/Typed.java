@@ -6,8 +6,7 @@ import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * An object together with its type in one version. Operations leave the object alone and answer new ones, which may share parts with
- * it.
+ * An object with its type in one API version. Operations return new objects, which may share structure with this one.
  */
 public record Typed(ObjectNode object, Type type, String apiVersion) {
 
@@ -16,12 +15,12 @@ public record Typed(ObjectNode object, Type type, String apiVersion) {
         return MentionedFields.in(object, type);
     }
 
-    /** What another state of the same object has more, less, or otherwise. */
+    /** Returns the fields that another state of the object adds, removes or modifies. */
     public Comparison compare(Typed next) {
         return Comparison.of(object, next.object, type);
     }
 
-    /** This object with all that the applied one says. */
+    /** Returns this object merged with an applied configuration. */
     public Typed merge(Typed applied) {
         return with(Merge.of(object, applied.object, type));
     }
@@ -36,7 +35,7 @@ public record Typed(ObjectNode object, Type type, String apiVersion) {
         return NamedFields.added(fields, type);
     }
 
-    /** The set as it is after what is owned as a whole and what by its parts may have changed in the schema. */
+    /** Adapts a set to changes between atomic and granular in the schema. */
     public FieldSet reconciled(FieldSet fields) {
         return SchemaChange.reconciled(fields, type);
     }
@@ -45,17 +44,17 @@ public record Typed(ObjectNode object, Type type, String apiVersion) {
         return Values.same(object, other.object);
     }
 
-    /** What keeps this from being applied: fields that nobody knows, values of the wrong kind, elements that come twice. */
+    /** Returns the errors that prevent an apply: unknown fields, wrong types and duplicate elements. */
     public List<String> complaints() {
         return ApplyErrors.about(object, type, false);
     }
 
-    /** As {@link #complaints}, where null is a value of the wrong kind too, as it is where an expression has made it. */
+    /** Like {@link #complaints}, but also rejects nulls, as required for objects that a CEL expression built. */
     public List<String> complaintsAlsoOfNulls() {
         return ApplyErrors.about(object, type, true);
     }
 
-    /** Where this says something about a map or a list that is owned as a whole. */
+    /** Returns the paths of the atomic maps and lists that this object sets. */
     public List<String> atomics() {
         return AtomicFields.in(object, type);
     }

@@ -1,4 +1,4 @@
-/** Objects seen through their schema: which fields they have, what differs, what merging and removing makes of them. */
+/** Schema-aware operations on objects: listing fields, comparing, merging and removing. */
 @NullMarked
 package io.davit.patch.typed;
 

@@ -5,7 +5,7 @@ import io.davit.rbac.Rule;
 import java.util.List;
 
 /**
- * What a cluster's default roles allow every service account: to discover what is served, and to ask about itself.
+ * The permissions that the default roles grant to every service account: API discovery and self-reviews.
  *
  * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/rbac/#discovery-roles">API discovery roles</a>
  */

@@ -3,14 +3,14 @@ package io.davit.rbac.usage;
 import io.davit.rbac.Rule;
 
 /**
- * A rule that somebody has.
+ * A granted rule.
  *
- * @param namespace where it holds; empty for everywhere
- * @param source where it comes from, for people: a method, or a line of a file
+ * @param namespace the namespace in which it applies, or empty for cluster-wide
+ * @param source its human-readable origin, such as a method or a line of a file
  */
 public record HeldRule(Rule rule, String namespace, String source) {
 
-    /** Whether it holds where this namespace is meant; the empty one is all namespaces at once, or none. */
+    /** Returns whether the rule applies in a namespace. The empty namespace means all namespaces or cluster scope. */
     boolean holdsIn(String other) {
         return namespace.isEmpty() || namespace.equals(other);
     }

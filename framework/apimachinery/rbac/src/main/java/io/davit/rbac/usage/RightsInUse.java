@@ -11,13 +11,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/**
- * The rights that somebody has, and which of them requests needed. It is told of one request after the other, by any thread, and what it
- * remembers does not grow with their number.
- */
+/** Tracks which of a subject's permissions its requests have used. It is thread-safe, and its memory use is bounded. */
 public final class RightsInUse {
 
-    /** Clients may ask for anything there could be; what is forgotten is looked up again. */
+    /** Bounds the cache, because clients can request anything. Evicted entries are recomputed. */
     private static final int MOST_KNOWN = 50_000;
 
     private final List<Part> parts = new ArrayList<>();
@@ -57,7 +54,7 @@ public final class RightsInUse {
         }
     }
 
-    /** Notes that somebody did this; false if none of the rules allows it. Every rule that allows it counts as needed. */
+    /** Records a request and marks every rule that allows it as used. Returns false if none does. */
     public boolean use(Action action) {
         if (known.size() > MOST_KNOWN) {
             known.clear();
@@ -65,7 +62,7 @@ public final class RightsInUse {
         return known.computeIfAbsent(withoutDetails(action), this::mark);
     }
 
-    /** Requests that no rule tells apart are one. */
+    /** Drops the attributes that no rule distinguishes. */
     private Action withoutDetails(Action action) {
         return switch (action) {
             case Action.OnPath path -> path;
@@ -93,7 +90,7 @@ public final class RightsInUse {
         return allowed;
     }
 
-    /** What no request has needed, in the order of the rules. */
+    /** Returns the unused permissions, in rule order. */
     public List<UnusedRight> unused() {
         Map<List<Object>, List<String>> verbs = new LinkedHashMap<>();
         for (Part part : parts) {

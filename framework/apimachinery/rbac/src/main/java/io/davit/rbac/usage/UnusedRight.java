@@ -3,9 +3,9 @@ package io.davit.rbac.usage;
 import java.util.List;
 
 /**
- * What no request has needed of a rule: these verbs on this resource.
+ * The unused verbs of a rule on one resource.
  *
- * @param resource a resource or subresource, such as {@code pods/log}; or a path, with an empty group
+ * @param resource a resource or subresource such as {@code pods/log}, or a non-resource path with an empty group
  */
 public record UnusedRight(HeldRule held, String group, String resource, List<String> verbs) {
 
@@ -13,7 +13,7 @@ public record UnusedRight(HeldRule held, String group, String resource, List<Str
         verbs = List.copyOf(verbs);
     }
 
-    /** Whether nothing of the rule was needed on this resource. */
+    /** Returns whether the rule was entirely unused on this resource. */
     public boolean isWhole() {
         return verbs.size() == held.rule().verbs().size();
     }

@@ -1,4 +1,4 @@
-/** Which rights requests need, beside those that somebody has. */
+/** Compares granted permissions with those that requests use. */
 @NullMarked
 package io.davit.rbac.usage;
 

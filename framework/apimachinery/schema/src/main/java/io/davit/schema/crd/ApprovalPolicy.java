@@ -10,10 +10,10 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Groups of the Kubernetes community are protected: their definitions need an annotation that says where they were approved, or that
- * they were not.
+ * Enforces that CRDs in protected Kubernetes API groups have the {@code api-approved.kubernetes.io} annotation.
  *
- * @see <a href="https://github.com/kubernetes/enhancements/tree/master/keps/sig-architecture/1111-api-approval">KEP 1111</a>
+ * @see <a href="https://github.com/kubernetes/enhancements/tree/master/keps/sig-architecture/1111-api-approval">KEP
+ *     1111</a>
  */
 public final class ApprovalPolicy {
 
@@ -40,7 +40,7 @@ public final class ApprovalPolicy {
 
     private ApprovalPolicy() {}
 
-    /** The condition that tells about approval; none for groups that are not protected. */
+    /** Returns the approval condition, or empty for an unprotected group. */
     public static Optional<Condition> condition(ObjectNode crd) {
         if (!isProtected(crd)) {
             return Optional.empty();

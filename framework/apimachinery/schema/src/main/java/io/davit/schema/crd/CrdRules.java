@@ -18,11 +18,12 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The defaults of a CustomResourceDefinition, and everything that can be wrong with one, in the words and with the paths of the API.
+ * Defaults and validates CustomResourceDefinitions, with Kubernetes' messages and field paths.
  *
- * <p>Rules for metadata that hold for every kind are left out.
+ * <p>The metadata validation common to all kinds is done elsewhere.
  *
- * @see <a href="https://kubernetes.io/docs/reference/kubernetes-api/extend-resources/custom-resource-definition-v1/">CustomResourceDefinition</a>
+ * @see <a
+ *     href="https://kubernetes.io/docs/reference/kubernetes-api/extend-resources/custom-resource-definition-v1/">CustomResourceDefinition</a>
  */
 public final class CrdRules {
 
@@ -61,7 +62,7 @@ public final class CrdRules {
         }
     }
 
-    /** Records the storage version of a new definition as stored, in place. */
+    /** Records the storage version of a new CRD in {@code status.storedVersions}, in place. */
     public static void recordStorageVersion(ObjectNode crd) {
         for (JsonNode version : crd.path("spec").path("versions")) {
             if (version.path("storage").asBoolean(false)) {
@@ -126,7 +127,7 @@ public final class CrdRules {
         return same;
     }
 
-    /** What a check needs to know beside the definition. */
+    /** The validation options. */
     private record Context(boolean badCaBundleAllowed, RuleChecker rules, Set<String> unchanged) {}
 
     public static List<Cause> validateStatusUpdate(ObjectNode crd) {
@@ -136,7 +137,7 @@ public final class CrdRules {
         return errors.causes();
     }
 
-    /** Warnings about accepted definitions: string formats that are not checked. */
+    /** Returns warnings about unrecognized string formats. */
     public static List<String> warnings(ObjectNode crd) {
         Set<String> warnings = new LinkedHashSet<>();
         for (JsonNode version : crd.path("spec").path("versions")) {
@@ -243,7 +244,7 @@ public final class CrdRules {
         }
     }
 
-    /** The versions as upstream prints its own structure of them: what all of them share is not in them. */
+    /** Formats the versions like Kubernetes' internal type, which omits the fields that all versions share. */
     private static JsonNode shown(CrdSpec spec) {
         ArrayNode all = Json.array();
         for (JsonNode version : spec.versions()) {
@@ -321,7 +322,7 @@ public final class CrdRules {
         }
     }
 
-    /** Rules are looked at once the schema is known to be structural and its defaults to be valid. */
+    /** CEL rules are checked only if the schema is structural and its defaults are valid. */
     private static void schema(
             FieldPath path,
             JsonNode validation,

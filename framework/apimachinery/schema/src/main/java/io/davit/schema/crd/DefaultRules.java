@@ -9,7 +9,7 @@ import java.util.List;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Checks the defaults in a schema. They must be valid as written, since no defaults are applied to them. */
+/** Validates the defaults in a schema. They must be valid as written, because they are not defaulted themselves. */
 final class DefaultRules {
 
     private DefaultRules() {}
@@ -31,7 +31,7 @@ final class DefaultRules {
         if (schema.path("items") instanceof ObjectNode items) {
             validate(path.child("items"), items, false, rules, causes);
         }
-        // what additionalProperties say of defaults is not looked at, as upstream does not
+        // as in Kubernetes, defaults under additionalProperties are not checked
         schema.path("properties").properties().forEach(property -> {
             if (property.getValue() instanceof ObjectNode below) {
                 validate(path.child("properties").key(property.getKey()), below, false, rules, causes);

@@ -12,15 +12,15 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Decides which names a CustomResourceDefinition gets: each name that no other definition of the group has taken.
+ * Decides which names a CRD is granted: those that no other CRD in its group has taken.
  *
- * @param acceptedNames what {@code status.acceptedNames} is to be
- * @param namesAccepted the condition NamesAccepted: the last conflict found, or none
- * @param established the condition Established; once true it stays
+ * @param acceptedNames the new {@code status.acceptedNames}
+ * @param namesAccepted the NamesAccepted condition, with the last conflict found
+ * @param established the Established condition, which stays true once set
  */
 public record NamesDecision(ObjectNode acceptedNames, Condition namesAccepted, Condition established) {
 
-    /** {@code others} are the definitions of the same group; the definition itself may be among them. */
+    /** Decides the names. {@code others} are the CRDs of the same group, and may include this one. */
     public static NamesDecision of(ObjectNode crd, Collection<ObjectNode> others) {
         Set<String> resources = new HashSet<>();
         Set<String> kinds = new HashSet<>();

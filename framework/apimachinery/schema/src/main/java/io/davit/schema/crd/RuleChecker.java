@@ -10,7 +10,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** Checks the CEL rules in {@code x-kubernetes-validations}. The implementation is elsewhere, since this module does not know CEL. */
 public interface RuleChecker {
 
-    /** Finds nothing wrong. */
+    /** A checker that accepts all rules. */
     RuleChecker NONE = new RuleChecker() {
         @Override
         public List<Cause> rules(FieldPath path, ObjectNode schema, boolean eachMayCost, Predicate<FieldPath> inOrder) {
@@ -24,10 +24,10 @@ public interface RuleChecker {
     };
 
     /**
-     * What is wrong with the rules of a structural schema: expressions that don't compile, and what they may cost.
+     * Returns the compile and cost errors of a structural schema's rules.
      *
-     * @param eachMayCost whether a single rule may cost what it likes, as in a schema that was accepted before
-     * @param inOrder whether the form of a schema and everything below it is in order; where it isn't, rules are not looked at
+     * @param eachMayCost whether to skip the per-rule cost limit, as for a previously accepted schema
+     * @param inOrder tests whether a schema and its descendants are well-formed; otherwise their rules are skipped
      */
     List<Cause> rules(FieldPath path, ObjectNode schema, boolean eachMayCost, Predicate<FieldPath> inOrder);
 
@@ -37,7 +37,7 @@ public interface RuleChecker {
     /** Evaluates rules over defaults. */
     interface Defaults {
 
-        /** What the rules in a schema find wrong with its default; {@code root} for the schema of a whole resource. */
+        /** Evaluates a schema's rules against its default. {@code root} is true for the schema of a resource. */
         List<Cause> check(FieldPath path, JsonNode value, ObjectNode schema, boolean root);
     }
 }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Which keywords a schema may use, and how lists, maps and rules are declared. */
+/** Validates the keywords of a schema and its declarations of lists, maps and rules. */
 final class SchemaRules {
 
     private static final String X = "x-kubernetes-";
@@ -22,7 +22,7 @@ final class SchemaRules {
     private static final Set<String> POINTERS = Set.of("$ref", "x-kubernetes-list-type", "x-kubernetes-map-type");
     private static final Set<String> META = Set.of("metadata", "kind", "apiVersion");
 
-    /** What a schema's root may say where the status is extracted from it, by the names that messages use. */
+    /** The keywords allowed at the root if the status subresource is enabled, as named in messages. */
     private static final List<String> ROOT_WITH_STATUS = List.of(
             "Description",
             "Type",
@@ -197,7 +197,7 @@ final class SchemaRules {
                 schema.has(X + "list-type") && !schema.path(X + "list-type").isNull();
         JsonNode items = schema.path("items");
         if (there && !needType(path, schema, "array", "must be array if x-kubernetes-list-type is specified")) {
-            // told already
+            // already reported
         } else if (listType.equals("set") && items.isObject()) {
             String must = "must be atomic as item of a list with x-kubernetes-list-type=set";
             JsonNode itemListType = items.path(X + "list-type");

@@ -6,7 +6,7 @@ import java.util.HashSet;
 import java.util.Set;
 import tools.jackson.databind.JsonNode;
 
-/** The fields of a custom resource that selectors may name. */
+/** Validates the {@code selectableFields} of a CRD. */
 final class SelectableFieldRules {
 
     private static final int MAX = 8;

@@ -24,7 +24,7 @@ final class StructuralRules {
             List.of("id", "$schema", "$ref", "additionalItems", "patternProperties", "definitions", "dependencies");
     private static final JsonNode INT_OR_STRING = Json.parse("[{\"type\":\"integer\"},{\"type\":\"string\"}]");
 
-    /** Where a schema stands, and what it must have a type for. */
+    /** The position of a schema, which determines the message for a missing type. */
     private enum Level {
         ROOT("must not be empty at the root"),
         ITEM("must not be empty for specified array items"),
@@ -41,7 +41,7 @@ final class StructuralRules {
 
     private StructuralRules() {}
 
-    /** Whether a schema has only keywords that structure can be read from; others are refused elsewhere. */
+    /** Returns whether a schema uses only keywords that a structural schema supports. Others are rejected elsewhere. */
     static boolean isStructure(JsonNode schema) {
         if (!schema.isObject()) {
             return true;
@@ -71,7 +71,7 @@ final class StructuralRules {
         return true;
     }
 
-    /** Problems in the order of their texts. */
+    /** Returns the errors, sorted by message. */
     static List<Cause> validate(FieldPath path, ObjectNode schema) {
         StructuralRules rules = new StructuralRules();
         rules.structure(schema, Level.ROOT, path);
@@ -252,7 +252,7 @@ final class StructuralRules {
         }
     }
 
-    /** Every field that a condition names must stand in the schema, too. */
+    /** Every field that a value validation names must also be declared in the schema. */
     private void complete(JsonNode condition, JsonNode schema, FieldPath schemaPath, FieldPath path) {
         if (condition.path("not").isObject()) {
             within(condition.path("not"), schema, schemaPath, path.child("not"));

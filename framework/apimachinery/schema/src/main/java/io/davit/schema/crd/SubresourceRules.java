@@ -6,7 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/** The paths of the scale subresource and of printer columns. */
+/** Validates the paths of the scale subresource and of printer columns. */
 final class SubresourceRules {
 
     private static final List<String> TYPES = List.of("boolean", "date", "integer", "number", "string");

@@ -1,4 +1,4 @@
-/** What a CustomResourceDefinition must be like, and what follows from one: its defaults, its rules, and its names. */
+/** Defaulting, validation and name acceptance for CustomResourceDefinitions. */
 @NullMarked
 package io.davit.schema.crd;
 

@@ -6,13 +6,15 @@ import io.davit.schema.Schema;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The schema of a custom kind as OpenAPI documents carry it: what its definition says, with apiVersion, kind and metadata added at the
- * root and in embedded resources, and the kind's name.
+ * Builds the published OpenAPI schema of a custom kind: the CRD's schema with the kind's name, and with apiVersion,
+ * kind and metadata added at the root and in embedded resources.
  *
- * <p>Version 2 knows less: the logic keywords, defaults and nullable go, and where unknown fields are kept nothing is said of the known
- * ones, since kubectl would refuse the others.
+ * <p>OpenAPI v2 omits the logical keywords, defaults and nullable. Where unknown fields are preserved it also omits the
+ * known ones, because kubectl would reject the others.
  *
- * @see <a href="https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definitions/#publish-validation-schema-in-openapi">Publish validation schema in OpenAPI</a>
+ * @see <a
+ *     href="https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definitions/#publish-validation-schema-in-openapi">Publish
+ *     validation schema in OpenAPI</a>
  */
 public final class CustomSchemas {
 

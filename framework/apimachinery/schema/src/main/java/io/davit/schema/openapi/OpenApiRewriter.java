@@ -16,7 +16,7 @@ final class OpenApiRewriter {
             " More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#";
     private static final String METADATA = "Standard object's metadata." + CONVENTIONS + "metadata";
 
-    /** What is published as it stands. */
+    /** The keywords that are published unchanged. */
     private static final Set<String> PLAIN = Set.of(
             "type",
             "title",
@@ -139,7 +139,7 @@ final class OpenApiRewriter {
         }
     }
 
-    /** A condition is written like a schema, but nothing is added to it. */
+    /** Rewrites a value validation like a schema, without adding fields. */
     private ObjectNode condition(JsonNode source) {
         ObjectNode condition = schema(source);
         condition.remove(List.of(X + "embedded-resource"));
@@ -158,7 +158,7 @@ final class OpenApiRewriter {
         return types;
     }
 
-    /** Drops what version 2 can't say without being misunderstood. */
+    /** Drops what OpenAPI v2 cannot express correctly. */
     private void forget(JsonNode source, ObjectNode schema) {
         if (source.path("nullable").asBoolean(false)) {
             schema.remove(List.of("type", "nullable", "items", "properties"));

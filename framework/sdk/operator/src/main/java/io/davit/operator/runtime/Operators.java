@@ -18,10 +18,10 @@ import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
 
 /**
- * All operators of the application.
+ * Manages the lifecycle of all operators in the application.
  *
- * <p>They start with the application and do not hold it up: a cluster that cannot be reached, or lacks a definition, is tried again until it can
- * be used. They stop before the beans that they use.
+ * <p>They start asynchronously: a cluster that is unreachable or lacks a CRD is retried until it is usable. They stop
+ * before the beans that they depend on.
  */
 public final class Operators implements SmartLifecycle {
 
@@ -38,7 +38,8 @@ public final class Operators implements SmartLifecycle {
     private volatile boolean active;
 
     /**
-     * @param clusters by name; each supplier connects anew, and throws while the cluster cannot be used
+     * @param clusters the clusters by name; each supplier opens a new connection, and throws while the cluster is
+     *     unusable
      * @param onReady called when the operators of all clusters have started
      */
     public Operators(Map<String, Supplier<OperatorCluster>> clusters, OperatorClock clock, Runnable onReady) {
@@ -76,29 +77,32 @@ public final class Operators implements SmartLifecycle {
         return clusters.isEmpty();
     }
 
-    /** Whether the operators of every cluster have started: their caches are filled. */
+    /** Returns whether the operators of every cluster have started and their caches have synced. */
     public boolean isStarted() {
         synchronized (running) {
             return running.size() == clusters.size();
         }
     }
 
-    /** Why the operators of some cluster have not started yet; empty if nothing is wrong. */
+    /** Returns the error that keeps the operators of a cluster from starting, if any. */
     public Optional<String> problem() {
         return problems.values().stream().findFirst();
     }
 
-    /** Whether nothing will happen without a change from outside: nothing runs, waits or is due, and every own write has come back. */
+    /**
+     * Returns whether the operators are idle: no work is running, queued or due, and the watches have reported all of
+     * their own writes.
+     */
     public boolean isQuiet() {
         return isStarted() && clusters().stream().allMatch(OperatorCluster::isQuiet);
     }
 
-    /** Moves the operators' time, for tests; whatever is due by then happens at once. */
+    /** Advances the operators' clock, for tests. Work that becomes due runs immediately. */
     public void advance(Duration by) {
         clock.advance(by);
     }
 
-    /** Why a resource is as it is: its last reconcile. */
+    /** Returns the explanation of a resource's last reconciliation. */
     public Optional<Explanation> explain(String cluster, String operator, String resource) {
         return clusters().stream()
                 .filter(each -> each.name().equals(cluster))
@@ -144,7 +148,7 @@ public final class Operators implements SmartLifecycle {
         }
     }
 
-    /** Until the application stops: without a web server, no other thread would keep it running. */
+    /** Blocks until shutdown, because without a web server no other thread keeps the JVM alive. */
     private static void stay() {
         try {
             new CountDownLatch(1).await();

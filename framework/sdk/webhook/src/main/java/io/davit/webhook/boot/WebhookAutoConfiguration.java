@@ -44,8 +44,8 @@ import org.springframework.core.GenericTypeResolver;
 import org.springframework.core.env.Environment;
 
 /**
- * Has the API server ask the {@code @Check} and {@code @Defaults} methods of every {@link Operator} and {@link Webhook}, every {@link Conversion} and every
- * {@link ReviewEndpoint}.
+ * Auto-configuration that serves and registers webhooks for the {@code @Check} and {@code @Defaults} methods of every
+ * {@link Operator} and {@link Webhook}, and for every {@link Conversion} and {@link ReviewEndpoint}.
  */
 @AutoConfiguration(
         after = OperatorAutoConfiguration.class,

@@ -33,7 +33,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Makes the webhooks as the properties say: in a cluster behind a Service, or beside one at an address of their own. */
+/** Creates the webhooks from the properties: behind a Service in a cluster, or at a URL outside it. */
 record WebhookFactory(
         WebhookProperties properties,
         OperatorProperties operators,
@@ -46,10 +46,10 @@ record WebhookFactory(
     private static final String ANYWHERE = "0.0.0.0";
     private static final Set<String> HERE = Set.of("127.0.0.1", "::1", "localhost");
 
-    /** Longer than any replica or API server takes to hear of a change, with a pause in which it is cut off. */
+    /** Longer than a change takes to reach every replica and API server, allowing for a temporary partition. */
     private static final Duration OVERLAP = Duration.ofMinutes(10);
 
-    /** How long it takes until API servers and nodes know that a pod is going. */
+    /** The time that API servers and nodes need to learn that a pod is terminating. */
     private static final Duration SILENCE = Duration.ofSeconds(5);
 
     Webhooks make(
@@ -119,7 +119,7 @@ record WebhookFactory(
                 : new Address.InCluster(namespace(), properties.service(), properties.servicePort(), pod);
     }
 
-    /** They hold in real time, whatever time a test has made it for the operators. */
+    /** Certificates use the system clock, even if a test has advanced the operators' clock. */
     private Certificates certificates() {
         if (properties.certificates() != null) {
             return new MountedCertificates(properties.certificates(), OVERLAP, Clock.systemUTC());

@@ -8,21 +8,26 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * How the application's webhooks answer. The generated chart sets what they need in a cluster.
+ * Configuration properties for webhooks. The generated chart sets those needed in a cluster.
  *
- * @param enabled Whether the API server is told of webhooks at all.
- * @param name Name of their configurations, and of the Secret with their certificate. By default the application's name.
- * @param service Service in the application's namespace at which the API server reaches them. By default it reaches this process at a host and port.
+ * @param enabled Whether to serve and register webhooks.
+ * @param name Name of the webhook configurations and of the certificate Secret. Defaults to the application name.
+ * @param service Service in the application's namespace through which the API server calls the webhooks. By default it
+ *     calls this process directly by host and port.
  * @param servicePort Port of that Service.
- * @param host Host at which the API server reaches this process while it runs outside the cluster. By default both are on one machine.
- * @param port Port to answer at. By default any free one.
- * @param certificates Directory with tls.crt, tls.key and ca.crt, as cert-manager makes them. By default the webhooks care for their own.
- * @param conversions Whether definitions name these webhooks for conversions. Of several applications that serve a kind, one does.
- * @param startTimeout How long the application's start waits until the API server asks the webhooks. By default not at all. Not for a pod, which is asked only
- *     after its start.
- * @param interval Pause between two looks at certificates and configurations.
- * @param excludedNamespaces Namespaces that the API server never asks about, beside those of the system and the application's own.
- * @param watchdog Whether the configuration gets the entry that a watchdog needs.
+ * @param host Host at which the API server reaches this process when it runs outside the cluster. By default both are
+ *     assumed to be on one machine.
+ * @param port Port to listen on. Defaults to any free port.
+ * @param certificates Directory with tls.crt, tls.key and ca.crt, as issued by cert-manager. By default the application
+ *     manages its own certificates.
+ * @param conversions Whether to register the conversion webhook in the CRDs. If several applications serve a kind,
+ *     enable it in only one.
+ * @param startTimeout Time that startup waits for the webhooks to be registered. By default it does not wait. Do not
+ *     set it in a pod, which receives requests only after startup.
+ * @param interval Interval between checks of certificates and webhook configurations.
+ * @param excludedNamespaces Namespaces exempt from the webhooks, in addition to the system namespaces and the
+ *     application's own.
+ * @param watchdog Whether to register the probe webhook that a watchdog needs.
  */
 @ConfigurationProperties("davit.webhook")
 public record WebhookProperties(

@@ -4,20 +4,20 @@ import io.davit.pki.Credential;
 import java.security.cert.X509Certificate;
 import java.util.List;
 
-/** What the webhooks' server shows, and whom the API server has to trust for it. */
+/** The webhook server's serving certificate and the CA bundle that the API server must trust. */
 public interface Certificates {
 
-    /** What to show now. */
+    /** Returns the current serving certificate. */
     Credential serving();
 
-    /** Whom to trust now: also for what other replicas show, and for what will be shown next. */
+    /** Returns the current CA bundle, which also covers other replicas' certificates and the next one. */
     List<X509Certificate> authorities();
 
     /**
-     * Takes over what others have renewed, and renews what is due. Asked now and then, always after the API server was told of the present
-     * {@link #authorities}.
+     * Loads certificates that others have renewed, and renews those that are due. Called periodically, always after the
+     * current {@link #authorities} have been published.
      *
-     * @throws RuntimeException when that cannot be had now; then everything is as before
+     * @throws RuntimeException if the refresh fails, in which case nothing has changed
      */
     void refresh();
 }

@@ -14,11 +14,11 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Those that somebody else keeps in a directory, as cert-manager does in the Secret that is mounted there: {@code tls.crt}, {@code tls.key} and {@code
- * ca.crt}.
+ * Externally managed certificates in a directory, such as a mounted cert-manager Secret: {@code tls.crt}, {@code
+ * tls.key} and {@code ca.crt}.
  *
- * <p>Nodes update their mounts one after the other. A certificate of a new authority is shown only when every API server has heard of it, and the old
- * authority forgotten when every replica shows the new certificate.
+ * <p>Nodes update their mounts at different times. A certificate from a new CA is served only after every API server
+ * trusts that CA, and the old CA is dropped only after every replica serves the new certificate.
  */
 public final class MountedCertificates implements Certificates {
 
@@ -27,14 +27,16 @@ public final class MountedCertificates implements Certificates {
     private final Clock clock;
     private volatile Held held;
 
-    /** @param since when it became so */
+    /**
+     * @param since when this state took effect
+     */
     private record Held(Credential serving, List<X509Certificate> authorities, Instant since) {}
 
     /**
      * Reads the directory.
      *
-     * @param overlap after which every replica and every API server has surely heard of a change
-     * @throws IllegalStateException when files are missing or damaged
+     * @param overlap the time within which a change reaches every replica and API server
+     * @throws IllegalStateException if files are missing or corrupt
      */
     public MountedCertificates(Path directory, Duration overlap, Clock clock) {
         this.directory = directory;
@@ -93,7 +95,7 @@ public final class MountedCertificates implements Certificates {
         }
     }
 
-    /** A node replaces the files of a volume at once by moving this link, perhaps while they are read. */
+    /** The kubelet replaces a volume's files atomically by swapping this symlink, possibly during a read. */
     private Path generation() throws IOException {
         Path link = directory.resolve("..data");
         return Files.exists(link) ? link.toRealPath() : directory;

@@ -8,7 +8,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 
-/** Those of one process, kept nowhere. */
+/** Certificates that a single process keeps in memory. */
 public final class OwnCertificates implements Certificates {
 
     private final HostNames hosts;
@@ -16,7 +16,9 @@ public final class OwnCertificates implements Certificates {
     private final Clock clock;
     private volatile ServerIdentity identity;
 
-    /** @param overlap after which the API server has surely heard of a new authority */
+    /**
+     * @param overlap the time within which a new CA reaches the API server
+     */
     public OwnCertificates(ServerIdentity first, HostNames hosts, Duration overlap, Clock clock) {
         this.identity = first;
         this.hosts = hosts;

@@ -23,10 +23,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Those that all replicas share in a Secret.
+ * Certificates that all replicas share in a Secret.
  *
- * <p>Whichever replica first writes the next step of a renewal has taken it: the API server refuses the others, since the Secret has changed since they
- * read it, and they read again.
+ * <p>Rotation uses optimistic concurrency: the first replica to write the next step wins, and the others get a conflict
+ * and reread the Secret.
  */
 public final class SharedCertificates implements Certificates {
 
@@ -42,8 +42,8 @@ public final class SharedCertificates implements Certificates {
     private volatile @Nullable ServerIdentity identity;
 
     /**
-     * @param name of the Secret, and of the {@link InstallationRole}
-     * @param overlap after which every replica and every API server has surely heard of a step
+     * @param name the name of the Secret and of the {@link InstallationRole}
+     * @param overlap the time within which a rotation step reaches every replica and API server
      */
     public SharedCertificates(
             KubernetesClient client, String namespace, String name, HostNames hosts, Duration overlap, Clock clock) {
@@ -83,7 +83,7 @@ public final class SharedCertificates implements Certificates {
         }
     }
 
-    /** A Secret that was emptied or deleted gets back what the API server trusts already. */
+    /** An emptied or deleted Secret is restored with the certificates that the API server already trusts. */
     private ServerIdentity next(@Nullable ServerIdentity stored) {
         ServerIdentity present = stored == null ? identity : stored;
         return present == null ? ServerIdentity.create(name, hosts, clock) : present.renewed(hosts, overlap, clock);
@@ -109,7 +109,7 @@ public final class SharedCertificates implements Certificates {
         }
     }
 
-    /** Whether nobody was faster. */
+    /** Writes the Secret, and returns false if another replica wrote it first. */
     private boolean write(@Nullable Secret before, ServerIdentity next) {
         SecretBuilder secret = before == null
                 ? new SecretBuilder()

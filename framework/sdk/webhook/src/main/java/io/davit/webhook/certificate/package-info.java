@@ -1,4 +1,4 @@
-/** Where the webhooks' certificate comes from: this process, a Secret that all replicas share, or files. */
+/** Sources of the webhook serving certificate: memory, a shared Secret, or files. */
 @NullMarked
 package io.davit.webhook.certificate;
 

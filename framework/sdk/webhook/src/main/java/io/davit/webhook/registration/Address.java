@@ -14,10 +14,10 @@ public sealed interface Address {
      */
     record InCluster(String namespace, String service, int port, String pod) implements Address {}
 
-    /** This process, while it runs beside the cluster and not in it. */
+    /** This process, running outside the cluster. */
     record Beside(String host, int port) implements Address {}
 
-    /** The hosts that the server's certificate has to name. */
+    /** Returns the hosts that the serving certificate must cover. */
     default List<String> hosts() {
         return switch (this) {
             case InCluster at -> List.of(at.service() + "." + at.namespace() + ".svc");
@@ -26,10 +26,10 @@ public sealed interface Address {
     }
 
     /**
-     * As configurations have it.
+     * Returns the {@code clientConfig} for a webhook.
      *
      * @param path such as {@code /convert}
-     * @param bundle the authorities to trust, as PEM in base64
+     * @param bundle the base64-encoded PEM CA bundle
      */
     default WebhookClientConfig at(String path, String bundle) {
         WebhookClientConfigBuilder config = new WebhookClientConfigBuilder().withCaBundle(bundle);

@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The two configurations of an application's admission webhooks in the cluster: the mutating one and the validating one. */
+/** An application's MutatingWebhookConfiguration and ValidatingWebhookConfiguration. */
 record Configurations(KubernetesClient client, String name) {
 
     private static final String MANAGER = "davit-webhook";
@@ -27,11 +27,11 @@ record Configurations(KubernetesClient client, String name) {
     private static final String WRITER = "webhook.davit.io/registered-by";
 
     /**
-     * What the cluster has.
+     * The live state of the configurations.
      *
      * @param complete whether both configurations exist
-     * @param writer the pod that wrote the entries; empty if it was none
-     * @param validating without the entry of a trial
+     * @param writer the pod that wrote the entries, or empty if it was not a pod
+     * @param validating the validating entries, excluding that of a connectivity check
      */
     record Present(
             boolean complete, String writer, List<ValidatingWebhook> mutating, List<ValidatingWebhook> validating) {
@@ -54,7 +54,7 @@ record Configurations(KubernetesClient client, String name) {
             return entries.stream().filter(entry -> entry.mutates() == mutates).map(Entry::webhook);
         }
 
-        /** Not their selectors: some managed clusters add namespaces to these. */
+        /** Ignores selectors, because some managed clusters add namespaces to them. */
         private static Set<List<Object>> essentials(Stream<ValidatingWebhook> entries) {
             return entries.map(entry -> List.<Object>of(entry.getName(), entry.getFailurePolicy(), entry.getRules()))
                     .collect(Collectors.toSet());
@@ -100,12 +100,15 @@ record Configurations(KubernetesClient client, String name) {
         apply(validating, MANAGER);
     }
 
-    /** Beside the other entries, which stay. */
+    /** Writes the entries of a connectivity check, keeping the others. */
     void writeTrial(List<ValidatingWebhook> entries) {
         apply(validating(entries), MANAGER + "-trial");
     }
 
-    /** Removes all entries, whoever has edited them. An installation keeps its objects, and the rights are for these alone. */
+    /**
+     * Removes all entries, regardless of who edited them. The objects are kept, because the installation's RBAC rules
+     * cover only them.
+     */
     void empty() {
         for (HasMetadata each : List.<HasMetadata>of(mutating(List.of()), validating(List.of()))) {
             try {

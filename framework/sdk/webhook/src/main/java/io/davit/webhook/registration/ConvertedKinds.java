@@ -10,9 +10,10 @@ import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.util.Set;
 
 /**
- * Has the API server ask for conversions.
+ * Registers the conversion webhook in CRDs.
  *
- * <p>It is never told to stop: without a webhook it would only rename versions, and store what their fields lose.
+ * <p>It is never unregistered: without it the API server would only rewrite {@code apiVersion}, and persist the
+ * resulting data loss.
  */
 final class ConvertedKinds {
 
@@ -35,7 +36,7 @@ final class ConvertedKinds {
                 .put("strategy", "Webhook")
                 .putObject("webhook");
         ObjectNode config = mapper.valueToTree(address.at(Paths.CONVERT, bundle));
-        // A merge patch keeps what it does not name, and only one of them may be there.
+        // A merge patch keeps unmentioned fields, and only one of url and service may be set.
         config.putNull(config.has("url") ? "service" : "url");
         webhook.set("clientConfig", config);
         webhook.putArray("conversionReviewVersions").add("v1");
@@ -46,7 +47,7 @@ final class ConvertedKinds {
                 .patch(PatchContext.of(PatchType.JSON_MERGE), patch.toString()));
     }
 
-    /** Whether each asks, and trusts just these authorities. */
+    /** Returns whether every CRD uses the conversion webhook with exactly this CA bundle. */
     boolean trust(String bundle) {
         return definitions.stream().allMatch(name -> {
             CustomResourceDefinition definition = client.apiextensions()

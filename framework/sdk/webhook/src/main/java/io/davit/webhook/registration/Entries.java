@@ -8,19 +8,22 @@ import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingWebhoo
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingWebhookBuilder;
 import java.util.List;
 
-/** Makes the entries of configurations. */
+/** Builds the entries of webhook configurations. */
 public final class Entries {
 
-    /** Users wait for it with each write, also while nobody answers. */
+    /** The webhook timeout. While the webhook is down, every write is delayed by this much. */
     private static final int SECONDS = 3;
 
-    /** An object that is being deleted can lose its finalizers, whatever is wrong with it and whether or not anybody answers. */
+    /**
+     * Skips objects that are being deleted, so that their finalizers can be removed even if they are invalid or the
+     * webhook is down.
+     */
     private static final String STAYS =
             "object == null || !has(object.metadata) || !has(object.metadata.deletionTimestamp)";
 
     private Entries() {}
 
-    /** Those of {@code @Check} and {@code @Defaults} methods. */
+    /** Returns the entries for {@code @Check} and {@code @Defaults} methods. */
     public static List<Entry> of(AdmissionWebhook webhook, Scope scope) {
         ValidatingWebhook entry = scoped(described(webhook), scope);
         Entry check = new Entry(false, Paths.CHECK + webhook.name(), entry);
@@ -64,7 +67,7 @@ public final class Entries {
                 .build();
     }
 
-    /** The entry through which a {@link Watchdog} finds out whether anybody answers. */
+    /** Returns the entry through which a {@link Watchdog} probes the webhooks. */
     public static Entry probe(String name, String namespace) {
         return Probe.ofWatchdog(name, namespace).entry();
     }

@@ -11,7 +11,9 @@ import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingWebhoo
  */
 public record Entry(boolean mutates, String path, ValidatingWebhook webhook) {
 
-    /** @param bundle the authorities to trust, as PEM in base64 */
+    /**
+     * @param bundle the base64-encoded PEM CA bundle
+     */
     ValidatingWebhook at(Address address, String bundle) {
         return new ValidatingWebhookBuilder(webhook)
                 .withClientConfig(address.at(path, bundle))

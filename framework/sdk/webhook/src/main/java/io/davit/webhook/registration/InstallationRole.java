@@ -8,16 +8,16 @@ import java.net.HttpURLConnection;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The ClusterRole of the webhooks stands for their installation when one of its objects has to be created again. */
+/** Uses the webhooks' ClusterRole as the owner of an installation's objects when they have to be recreated. */
 public final class InstallationRole {
 
     private InstallationRole() {}
 
     /**
-     * Gives an object the role's marks by which Helm knows what is its own, and the role as its owner, so that it does not outlive an uninstall that is
-     * under way. Without such a role, or the right to read it, the object stays as it is.
+     * Copies the role's Helm ownership metadata to an object and makes the role its owner, so that it does not outlive
+     * an uninstall in progress. The object is unchanged if the role is missing or unreadable.
      *
-     * @param name of the role
+     * @param name the name of the role
      */
     public static void adopt(KubernetesClient client, String name, HasMetadata object) {
         try {
@@ -34,7 +34,7 @@ public final class InstallationRole {
         }
     }
 
-    /** Not the others: Helm's next upgrade would find a conflict in one that names a version. */
+    /** Copies only the ownership keys. One that contains a version would conflict in Helm's next upgrade. */
     private static Map<String, String> ownership(Map<String, String> marks) {
         Map<String, String> kept = new TreeMap<>(marks);
         kept.keySet().removeIf(key -> !key.equals("app.kubernetes.io/managed-by") && !key.startsWith("meta.helm.sh/"));

@@ -2,7 +2,7 @@ package io.davit.webhook.registration;
 
 import io.davit.webhook.review.ReviewEndpoint;
 
-/** Where which question is asked. Those of admission end with the webhook's name. */
+/** The URL paths of the webhooks. Admission paths end with the webhook's name. */
 public final class Paths {
 
     public static final String DEFAULTS = "/defaults/";

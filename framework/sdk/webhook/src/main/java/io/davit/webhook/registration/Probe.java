@@ -11,29 +11,31 @@ import java.util.Map;
 import java.util.UUID;
 
 /**
- * Has the API server send one review to the webhooks, by a dry run of a Lease that concerns nobody else. The webhook refuses the Lease. Only then is the
- * whole way known to work: the Service, the network and the certificates.
+ * Tests the path from the API server to the webhooks, including the Service, network and certificates, by creating a
+ * dedicated Lease in a dry run. The webhook denies it with a known message.
  *
  * @param webhook the name of the entry that matches the Lease
- * @param namespace in which a Lease could be
- * @param label marks the Lease
+ * @param namespace the namespace of the Lease
+ * @param label the label that selects the Lease
  */
 record Probe(String webhook, String namespace, String label) {
 
-    /** What the webhook says, and nobody else does. */
+    /** The denial message that identifies this webhook. Replicas of different releases must agree on it. */
     static final String ANSWER = "the webhooks answer";
 
     private static final String LABEL = "webhook.davit.io/trial";
 
-    /** What became of the review. */
+    /** The outcome of a probe. */
     sealed interface Result {}
 
     record Answered() implements Result {}
 
-    /** The API server does not know the entry. */
+    /** The API server has not loaded the entry. */
     record NotAsked() implements Result {}
 
-    /** @param why in the API server's words */
+    /**
+     * @param why the API server's error message
+     */
     record Unanswered(String why) implements Result {}
 
     /** @param name of the configuration */

@@ -13,13 +13,14 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Tells the API server of the webhooks, once it has reached them; keeps that right; and takes it back.
+ * Registers the webhooks once the API server can reach them, keeps the registration up to date, and removes it.
  *
- * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/extensible-admission-controllers/">Dynamic admission control</a>
+ * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/extensible-admission-controllers/">Dynamic
+ *     admission control</a>
  */
 public final class Registration {
 
-    /** What the webhook of a {@link Probe} refuses its Lease with. */
+    /** The message with which the webhook denies a {@link Probe}'s Lease. */
     public static final String TRIAL_ANSWER = Probe.ANSWER;
 
     private final KubernetesClient client;
@@ -31,9 +32,9 @@ public final class Registration {
     private boolean tried;
 
     /**
-     * @param name of the configurations
-     * @param namespace the application's own, or one beside which it runs
-     * @param definitions the names of those whose versions are converted
+     * @param name the name of the webhook configurations
+     * @param namespace the application's namespace, or any namespace if it runs outside the cluster
+     * @param definitions the names of the CRDs that have a conversion webhook
      */
     public Registration(
             KubernetesClient client,
@@ -51,7 +52,10 @@ public final class Registration {
         this.converted = new ConvertedKinds(this.client, mapper, definitions, address);
     }
 
-    /** Whoever asks looks at what goes wrong, and decides whether to try again. Without a cluster, an application still stops at once. */
+    /**
+     * Disables client retries. Callers decide whether to retry, and shutdown stays fast when the cluster is
+     * unreachable.
+     */
     static KubernetesClient once(KubernetesClient client) {
         RequestConfig config =
                 new RequestConfigBuilder().withRequestRetryBackoffLimit(0).build();
@@ -61,10 +65,11 @@ public final class Registration {
     }
 
     /**
-     * Has the API server know the webhooks and trust these authorities. Asked now and then, since others may change or delete what it says. Webhooks that
-     * were withdrawn are registered again only after another trial.
+     * Registers the webhooks with this CA bundle. Called periodically, because others may change or delete the
+     * configurations. Unregistered webhooks are registered again only after another connectivity check.
      *
-     * @throws RuntimeException with the reason when it cannot be told, or does not reach them; then it is as before
+     * @throws RuntimeException if the registration fails or the API server cannot reach the webhooks, in which case
+     *     nothing has changed
      */
     public void keep(List<X509Certificate> authorities) throws InterruptedException {
         String bundle =
@@ -92,16 +97,16 @@ public final class Registration {
         }
     }
 
-    /** During an upgrade the newest replica has written the entries, and an older one must not take them back. */
+    /** During an upgrade the newest replica has written the entries, and an older one must not revert them. */
     private boolean isAnotherReplica(String pod) {
         return address instanceof Address.InCluster at
                 && Replicas.others(at, client).contains(pod);
     }
 
     /**
-     * Has the API server ask no more, unless others still answer. It may have been told of some webhooks even if it was never told of all.
+     * Unregisters the webhooks, even after a partial registration, unless other replicas still serve them.
      *
-     * @return whether it asks no more
+     * @return whether they are unregistered
      */
     public boolean withdraw() {
         return switch (address) {

@@ -6,12 +6,15 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Who answers at a Service. */
+/** Finds the replicas behind a Service. */
 final class Replicas {
 
     private Replicas() {}
 
-    /** The names of the other pods that are ready and stay; an endpoint that is no pod has the empty name. */
+    /**
+     * Returns the names of the other pods that are ready and not terminating. An endpoint that is not a pod has the
+     * empty name.
+     */
     static Set<String> others(Address.InCluster at, KubernetesClient client) {
         return client
                 .discovery()
@@ -31,7 +34,7 @@ final class Replicas {
                 .collect(Collectors.toSet());
     }
 
-    /** A Service that publishes addresses early has pods ready to their very end. */
+    /** With {@code publishNotReadyAddresses}, terminating pods are still reported as ready. */
     private static boolean stays(@Nullable EndpointConditions conditions) {
         return conditions == null
                 || (!Boolean.FALSE.equals(conditions.getReady()) && !Boolean.TRUE.equals(conditions.getTerminating()));

@@ -8,10 +8,10 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The namespaces whose objects the API server asks about.
+ * The namespaces to which the webhooks apply.
  *
  * @param only empty for all
- * @param never those that a cluster and the webhooks themselves need to start
+ * @param never the namespaces that the cluster and the webhooks need in order to start
  */
 public record Scope(Set<String> only, Set<String> never) {
 

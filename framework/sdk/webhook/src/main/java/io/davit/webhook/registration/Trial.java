@@ -5,18 +5,23 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
 import java.util.List;
 
-/** Finds out whether the API server reaches the webhooks, before anything depends on them: it is told of a {@link Probe} alone, for a moment. */
+/**
+ * Checks that the API server can reach the webhooks before anything depends on them, by briefly registering only a
+ * {@link Probe}.
+ */
 record Trial(KubernetesClient client, Configurations configurations, Probe probe, Address address) {
 
     private static final Duration PATIENCE = Duration.ofSeconds(10);
     private static final Duration PAUSE = Duration.ofMillis(50);
 
-    /** @throws TrialFailure with the API server's reason when it does not reach them */
+    /**
+     * @throws TrialFailure with the API server's error if it cannot reach the webhooks
+     */
     void run(String bundle) throws InterruptedException {
         long end = System.nanoTime() + PATIENCE.toNanos();
         try {
             while (!isAnswered(bundle)) {
-                // The API server has not heard of the webhook yet.
+                // The API server has not loaded the webhook yet.
                 if (System.nanoTime() > end) {
                     throw new TrialFailure("the API server did not call the webhooks");
                 }

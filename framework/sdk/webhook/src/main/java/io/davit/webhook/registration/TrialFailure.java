@@ -1,6 +1,6 @@
 package io.davit.webhook.registration;
 
-/** The API server does not reach the webhooks. The message says why. */
+/** Thrown if the API server cannot reach the webhooks. */
 public final class TrialFailure extends IllegalStateException {
 
     private static final long serialVersionUID = 1;

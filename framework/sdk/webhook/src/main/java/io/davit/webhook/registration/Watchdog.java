@@ -11,10 +11,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Withdraws an application's webhooks when the API server has not reached them for some time. It runs in a process of its own, so it also acts when all
- * replicas hang or were killed. They register again when they pass a {@link Trial}.
+ * Unregisters an application's webhooks when the API server has been unable to reach them for some time. It runs in a
+ * separate process, so it also works when all replicas hang or were killed. The webhooks register again once they pass
+ * a {@link Trial}.
  *
- * <p>The application needs {@code davit.webhook.watchdog=true}.
+ * <p>The application must set {@code davit.webhook.watchdog=true}.
  */
 public final class Watchdog {
 
@@ -28,9 +29,9 @@ public final class Watchdog {
     private @Nullable Instant unansweredSince;
 
     /**
-     * @param name of the configurations
-     * @param namespace the application's own
-     * @param patience how long nobody may answer
+     * @param name the name of the webhook configurations
+     * @param namespace the application's namespace
+     * @param patience how long the webhooks may be unreachable
      */
     public Watchdog(KubernetesClient client, String name, String namespace, Duration patience, Clock clock) {
         this.client = Registration.once(client);
@@ -40,7 +41,10 @@ public final class Watchdog {
         this.clock = clock;
     }
 
-    /** Has the API server send one review, and withdraws the webhooks if that is due. An API server that can't be reached says nothing about them. */
+    /**
+     * Probes the webhooks once, and unregisters them if they have been unreachable for too long. An unreachable API
+     * server does not count as a failure.
+     */
     public void look() {
         try {
             if (probe.send(client) instanceof Probe.Unanswered(String why)) {

@@ -1,4 +1,4 @@
-/** What the API server is told of the webhooks: which there are, where they answer, and whom to trust. */
+/** Registers webhooks with the API server: their rules, addresses and CA bundle. */
 @NullMarked
 package io.davit.webhook.registration;
 

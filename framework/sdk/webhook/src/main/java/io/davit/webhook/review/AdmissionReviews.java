@@ -18,9 +18,10 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers an {@code AdmissionReview}.
+ * Handles {@code AdmissionReview} requests.
  *
- * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/extensible-admission-controllers/#webhook-request-and-response">Webhook
+ * @see <a
+ *     href="https://kubernetes.io/docs/reference/access-authn-authz/extensible-admission-controllers/#webhook-request-and-response">Webhook
  *     request and response</a>
  */
 public final class AdmissionReviews {
@@ -42,17 +43,17 @@ public final class AdmissionReviews {
     }
 
     /**
-     * An answer.
+     * An admission response.
      *
-     * @param allowed whether the object may be written
+     * @param allowed whether the request is admitted
      */
     public record Answer(boolean allowed, byte[] body) {}
 
     /**
-     * Completes an object.
+     * Handles a mutating review by applying defaults.
      *
-     * @throws BadReview when the body is no review
-     * @throws Exception when a method fails that should not
+     * @throws BadReview if the body is not a valid review
+     * @throws Exception if a method fails unexpectedly
      */
     public Answer defaults(AdmissionWebhook webhook, byte[] body) throws Exception {
         ObjectNode request = request(body);
@@ -60,7 +61,7 @@ public final class AdmissionReviews {
         try {
             object = read(webhook, request.path("object"));
         } catch (Unreadable e) {
-            // The check tells the user.
+            // The validating webhook reports the error.
             return answer(request, response(true));
         }
         JsonNode before = mapper.valueToTree(object);
@@ -80,10 +81,10 @@ public final class AdmissionReviews {
     }
 
     /**
-     * Checks an object, and tells all that is wrong with it.
+     * Handles a validating review, and reports all violations.
      *
-     * @throws BadReview when the body is no review
-     * @throws Exception when a method fails that should not
+     * @throws BadReview if the body is not a valid review
+     * @throws Exception if a method fails unexpectedly
      */
     public Answer check(AdmissionWebhook webhook, byte[] body) throws Exception {
         ObjectNode request = request(body);
@@ -116,9 +117,9 @@ public final class AdmissionReviews {
     }
 
     /**
-     * Refuses whatever it is.
+     * Denies the request unconditionally.
      *
-     * @throws BadReview when the body is no review
+     * @throws BadReview if the body is not a valid review
      */
     public Answer refuse(byte[] body, String message) {
         ObjectNode request = request(body);
@@ -166,7 +167,7 @@ public final class AdmissionReviews {
         return request;
     }
 
-    /** An object that its class cannot hold, though the schema admits it. */
+    /** Thrown for an object that passes the schema but cannot be deserialized. */
     private static final class Unreadable extends Exception {
 
         private static final long serialVersionUID = 1;
@@ -176,7 +177,7 @@ public final class AdmissionReviews {
         }
     }
 
-    /** A kind of others may be ahead of its class here: that is no fault of the object. */
+    /** A third-party kind may be newer than its class here, which does not make the object invalid. */
     private HasMetadata read(AdmissionWebhook webhook, JsonNode object) throws Unreadable, JsonProcessingException {
         try {
             return mapper.treeToValue(object, webhook.kind().type());
@@ -188,7 +189,7 @@ public final class AdmissionReviews {
         }
     }
 
-    /** What is stored already must not keep anybody from correcting it. */
+    /** An unreadable stored object must not block the update that corrects it. */
     private @Nullable HasMetadata readOld(AdmissionWebhook webhook, JsonNode object) throws JsonProcessingException {
         try {
             return read(webhook, object);
@@ -201,7 +202,7 @@ public final class AdmissionReviews {
         return mapper.createObjectNode().put("allowed", allowed);
     }
 
-    /** As the API server refuses what breaks a schema, so that clients show both alike. */
+    /** Builds a denial in the format of a schema validation error, so that clients display both alike. */
     private ObjectNode refusal(ObjectNode request, List<String> problems) {
         ObjectNode response = response(false);
         ObjectNode status = response.putObject("status")

@@ -14,10 +14,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What the API server asks about one kind, with the methods that answer.
+ * The admission webhook for one kind, with its handler methods.
  *
- * @param name which users see when it refuses something, such as {@code webpages.example.com} or {@code image-policy.pods.core}
- * @param selector of labels; empty for all objects
+ * @param name shown to users in denials, such as {@code webpages.example.com} or {@code image-policy.pods.core}
+ * @param selector a label selector, or empty for all objects
  */
 public record AdmissionWebhook(
         String name,
@@ -28,10 +28,10 @@ public record AdmissionWebhook(
         List<BeanMethod> checks) {
 
     /**
-     * Those of an application's beans.
+     * Returns the webhooks of an application's beans.
      *
-     * <p>Most of what an operator checks, it checks again before each reconcile, so the API server need not refuse what it cannot ask about. Who needs
-     * more has a {@code @Webhook}.
+     * <p>An operator's webhooks fail open, because it repeats most checks before each reconciliation. A {@code
+     * @Webhook} can fail closed.
      */
     public static List<AdmissionWebhook> of(Map<OperatorPlan, Object> operators, Map<WebhookPlan, Object> webhooks) {
         Map<String, AdmissionWebhook> all = new LinkedHashMap<>();
@@ -76,14 +76,14 @@ public record AdmissionWebhook(
         (step.role() == Role.CHECK ? webhook.checks : webhook.defaults).add(new BeanMethod(methods, step));
     }
 
-    /** An operator without a name of its own has that of its resource. */
+    /** An operator without an explicit name uses that of its resource. */
     private static String name(OperatorPlan plan) {
         return plan.name().equals(HasMetadata.getFullResourceName(plan.resource()))
                 ? plan.name()
                 : name(plan.name(), plan.resource());
     }
 
-    /** Kubernetes wants three words or more. */
+    /** Kubernetes requires a name with at least three segments. */
     private static String name(String owner, Class<? extends HasMetadata> kind) {
         String group = HasMetadata.getGroup(kind);
         return owner + "." + HasMetadata.getPlural(kind) + "." + (group.isEmpty() ? "core" : group);

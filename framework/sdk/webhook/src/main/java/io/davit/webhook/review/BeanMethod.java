@@ -14,7 +14,7 @@ record BeanMethod(Methods methods, Step step) {
         methods.call(step, step.isForAdmissionOnly() ? new Object[] {object, admission} : new Object[] {object});
     }
 
-    /** The object with its defaults. */
+    /** Returns the object with defaults applied. */
     HasMetadata complete(HasMetadata object) throws Exception {
         Object returned = methods.call(step, new Object[] {object});
         return returned instanceof HasMetadata whole ? whole : Specs.with(object, returned, methods.describe(step));

@@ -3,14 +3,14 @@ package io.davit.webhook.review;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.List;
 
-/** What an object's own class demands of it. */
+/** Validates an object against the constraints on its class. */
 @FunctionalInterface
 public interface Constraints {
 
-    /** What is wrong, a line for each field such as {@code spec.html: must not be blank}; none if the object is valid. */
+    /** Returns one message per invalid field, such as {@code spec.html: must not be blank}. */
     List<String> violations(HasMetadata object);
 
-    /** For applications without a validator: the API server checks what schemas and rules can say. */
+    /** Returns a no-op for applications without a validator. The API server still enforces the schema and CEL rules. */
     static Constraints none() {
         return object -> List.of();
     }

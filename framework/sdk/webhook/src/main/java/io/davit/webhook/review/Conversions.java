@@ -17,17 +17,18 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers a {@code ConversionReview} with the application's {@link Conversion}s. Between two versions that are not stored, an object goes by way of the
- * stored one.
+ * Handles {@code ConversionReview} requests with the application's {@link Conversion} beans, using the storage version
+ * as the hub.
  *
- * @see <a href="https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definition-versioning/#webhook-request-and-response">ConversionReview</a>
+ * @see <a
+ *     href="https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definition-versioning/#webhook-request-and-response">ConversionReview</a>
  */
 public final class Conversions {
 
     private static final String VERSION = "apiextensions.k8s.io/v1";
     private static final String KIND = "ConversionReview";
 
-    /** What the operators' runtime writes into each status, whether or not its class has fields for it. */
+    /** The status fields that the operator runtime writes, whether or not the class declares them. */
     private static final List<String> KEPT = List.of("conditions", "observedGeneration");
 
     private final ObjectMapper mapper;
@@ -38,10 +39,10 @@ public final class Conversions {
         this.mapper = mapper;
     }
 
-    /** One that is not stored, with the way to the stored one and back. */
+    /** A spoke version, with its conversions to and from the storage version. */
     private record Version(String stored, Step toStored, Step fromStored) {}
 
-    /** From one class to another. */
+    /** A conversion from one class to another. */
     private record Step(
             Class<? extends CustomResource<?, ?>> from,
             String apiVersion,
@@ -62,12 +63,14 @@ public final class Conversions {
         definitions.add(CustomResource.getCRDName(other));
     }
 
-    /** The names of the definitions whose versions are converted here, such as {@code cronjobs.batch.example.com}. */
+    /** Returns the names of the CRDs that are converted, such as {@code cronjobs.batch.example.com}. */
     public Set<String> definitions() {
         return definitions;
     }
 
-    /** @throws BadReview when the body is no review */
+    /**
+     * @throws BadReview if the body is not a valid review
+     */
     public byte[] answer(byte[] body) {
         ObjectNode request = ReviewText.request(body, VERSION, KIND, mapper);
         String wanted = request.path("desiredAPIVersion").asText();
@@ -86,7 +89,7 @@ public final class Conversions {
         return ReviewText.answer(VERSION, KIND, request, response, mapper);
     }
 
-    /** The object in another version of its kind. */
+    /** Converts an object to another version of its kind. */
     public ObjectNode convert(ObjectNode object, String wanted) throws JsonProcessingException {
         String present = object.path("apiVersion").asText();
         if (present.equals(wanted)) {
@@ -116,7 +119,10 @@ public final class Conversions {
         return converted;
     }
 
-    /** As they were, with the labels and annotations that the author has added: what one version cannot say may be kept there. */
+    /**
+     * Returns the original metadata plus the labels and annotations that the conversion added, which may hold data that
+     * the target version cannot represent.
+     */
     private static JsonNode metadata(JsonNode before, JsonNode made) {
         if (!(before instanceof ObjectNode known)) {
             return before;

@@ -9,8 +9,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A JSON patch for an object whose author's class may know only some of its fields: what the class has changed, is changed in the object, and the rest
- * stays.
+ * Computes a JSON patch for an object whose class may model only some of its fields. Only the changes made through the
+ * class are patched; other fields are preserved.
  *
  * @see <a href="https://www.rfc-editor.org/rfc/rfc6902">RFC 6902</a>
  */
@@ -21,10 +21,10 @@ final class FieldPatch {
     private FieldPatch() {}
 
     /**
-     * @param object as it was sent
-     * @param before as the class has read it
-     * @param after as it should be
-     * @return the operations; none if nothing has changed
+     * @param object the object in the request
+     * @param before the object as deserialized by its class
+     * @param after the mutated object
+     * @return the patch operations, which are empty if nothing changed
      */
     static ArrayNode of(JsonNode object, JsonNode before, JsonNode after) {
         FieldPatch patch = new FieldPatch();
@@ -73,7 +73,7 @@ final class FieldPatch {
         }
     }
 
-    /** Elements that were added or removed are looked for between those that are the same at the beginning and at the end. */
+    /** Looks for added and removed elements between the common prefix and the common suffix. */
     private void changeElements(String path, JsonNode object, JsonNode before, JsonNode after) {
         int shorter = Math.min(before.size(), after.size());
         int first = 0;
@@ -100,7 +100,7 @@ final class FieldPatch {
         }
     }
 
-    /** Most lists of Kubernetes are of objects with names. */
+    /** Most Kubernetes lists contain objects that are identified by name. */
     private static boolean isSame(JsonNode before, JsonNode after) {
         return before.equals(after)
                 || before.hasNonNull("name") && before.get("name").equals(after.get("name"));

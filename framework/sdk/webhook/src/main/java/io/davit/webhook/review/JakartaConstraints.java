@@ -5,7 +5,10 @@ import io.fabric8.kubernetes.client.CustomResource;
 import jakarta.validation.Validator;
 import java.util.List;
 
-/** The constraints of Jakarta Validation on a custom resource's spec, also those that no schema or rule can say. */
+/**
+ * Validates a custom resource's spec with Jakarta Validation, including constraints that a schema or CEL rule cannot
+ * express.
+ */
 public record JakartaConstraints(Validator validator) implements Constraints {
 
     @Override

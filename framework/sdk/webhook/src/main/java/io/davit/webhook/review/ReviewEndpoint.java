@@ -4,20 +4,28 @@ import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingWebhoo
 import java.util.List;
 
 /**
- * A bean that reads AdmissionReviews itself, for webhooks whose kinds are known only at run time. It gets certificates, registration, deadlines and metrics
- * as {@code @Check} methods do.
+ * A bean that handles raw AdmissionReviews, for webhooks whose kinds are known only at run time. It gets the same
+ * certificates, registration, deadlines and metrics as {@code @Check} methods.
  */
 public interface ReviewEndpoint {
 
-    /** Its name in paths and metrics. It is served also without entries, so that replicas of two releases answer for each other. */
+    /**
+     * Returns the name used in paths and metrics. The path is served even without entries, so that replicas of two
+     * releases can handle each other's requests.
+     */
     String name();
 
-    /** Whether its answers may change objects. */
+    /** Returns whether this is a mutating webhook. */
     boolean mutates();
 
-    /** Its entries in the configuration, each with a name, rules, a {@code matchPolicy}, a {@code failurePolicy} and any {@code matchConditions}. */
+    /**
+     * Returns its entries in the webhook configuration, each with a name, rules, a {@code matchPolicy}, a {@code
+     * failurePolicy} and any {@code matchConditions}.
+     */
     List<ValidatingWebhook> entries();
 
-    /** @throws BadReview when the body is no review */
+    /**
+     * @throws BadReview if the body is not a valid review
+     */
     AdmissionReviews.Answer answer(byte[] review);
 }

@@ -6,15 +6,15 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 
-/** The envelope that all reviews share: a {@code request} with a {@code uid}, answered by a {@code response} with the same. */
+/** The envelope that all reviews share: a {@code request} and a {@code response} with the same {@code uid}. */
 final class ReviewText {
 
     private ReviewText() {}
 
     /**
-     * The request of a review.
+     * Extracts the request from a review.
      *
-     * @throws BadReview when it is none
+     * @throws BadReview if the body is not a valid review
      */
     static ObjectNode request(byte[] body, String apiVersion, String kind, ObjectMapper mapper) {
         JsonNode review;
@@ -39,7 +39,7 @@ final class ReviewText {
         return request;
     }
 
-    /** The answer to a request. */
+    /** Serializes the response to a request. */
     static byte[] answer(String apiVersion, String kind, ObjectNode request, ObjectNode response, ObjectMapper mapper) {
         ObjectNode review =
                 mapper.createObjectNode().put("apiVersion", apiVersion).put("kind", kind);

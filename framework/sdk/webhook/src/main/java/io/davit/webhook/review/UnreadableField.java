@@ -4,7 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import java.util.stream.Collectors;
 
-/** Which field of an object its class cannot hold, and why, in the form of Kubernetes' own messages. */
+/** Describes a field that cannot be deserialized, in the format of Kubernetes' validation messages. */
 final class UnreadableField {
 
     private UnreadableField() {}

@@ -1,4 +1,4 @@
-/** What the API server asks webhooks, and how beans' methods answer: JSON in, JSON out. */
+/** Handles admission and conversion reviews by calling bean methods, independently of the transport. */
 @NullMarked
 package io.davit.webhook.review;
 

@@ -2,7 +2,7 @@ package io.davit.webhook.server;
 
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Bounds the bytes of all questions that have no answer yet, so that many large ones cannot fill the heap. */
+/** Limits the total size of in-flight requests, so that many large ones cannot exhaust the heap. */
 final class OpenBytes {
 
     private final AtomicLong free;
@@ -11,12 +11,14 @@ final class OpenBytes {
         this.free = new AtomicLong(most);
     }
 
-    /** What one question takes; closed when nobody needs its bytes any more. */
+    /** One request's reservation, closed when its body is no longer needed. */
     final class Share implements AutoCloseable {
 
         private final AtomicLong taken = new AtomicLong();
 
-        /** @return false if there is no room for so many more */
+        /**
+         * @return false if the limit would be exceeded
+         */
         boolean take(int bytes) {
             if (free.addAndGet(-bytes) < 0) {
                 free.addAndGet(bytes);

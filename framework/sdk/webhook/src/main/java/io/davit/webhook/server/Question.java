@@ -1,7 +1,7 @@
 package io.davit.webhook.server;
 
 /**
- * A request of the API server.
+ * A webhook request from the API server.
  *
  * @param path such as {@code /check/webpages.example.com}
  */

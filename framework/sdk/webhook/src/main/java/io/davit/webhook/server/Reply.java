@@ -3,9 +3,9 @@ package io.davit.webhook.server;
 import java.nio.charset.StandardCharsets;
 
 /**
- * What the API server gets.
+ * A webhook response.
  *
- * @param status of HTTP; with another one than 200 the API server's {@code failurePolicy} decides
+ * @param status the HTTP status; anything but 200 triggers the {@code failurePolicy}
  */
 public record Reply(int status, String type, byte[] body) {
 
@@ -19,7 +19,7 @@ public record Reply(int status, String type, byte[] body) {
         return new Reply(OK, "application/json", body);
     }
 
-    /** One line for whoever reads the API server's message. */
+    /** Returns a one-line plain text response, which the API server includes in its error message. */
     public static Reply text(int status, String line) {
         return new Reply(status, "text/plain; charset=utf-8", (line + "\n").getBytes(StandardCharsets.UTF_8));
     }

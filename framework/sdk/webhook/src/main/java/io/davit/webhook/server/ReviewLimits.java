@@ -3,22 +3,28 @@ package io.davit.webhook.server;
 import java.time.Duration;
 
 /**
- * What a question may cost.
+ * The resource limits for webhook requests.
  *
- * @param bodyBytes how large it may be
- * @param openBytes how large all may be together that have no answer yet
- * @param time how long an answer may take where the API server does not say
+ * @param bodyBytes the maximum size of a request body
+ * @param openBytes the maximum total size of in-flight requests
+ * @param time the timeout if the API server specifies none
  */
 public record ReviewLimits(int bodyBytes, long openBytes, Duration time) {
 
-    /** Of the heap, for questions as they are sent. As objects, and with its answer, one needs several times as much. */
+    /**
+     * Request bodies may use one eighth of the heap. Parsed and with its response, a request needs several times its
+     * size.
+     */
     private static final int SHARE = 8;
 
     /** A review has two objects at most, of 3 MiB each; a page of objects to convert is larger. */
     public static final ReviewLimits USUAL =
             new ReviewLimits(64 << 20, Runtime.getRuntime().maxMemory() / SHARE, Duration.ofSeconds(10));
 
-    /** What is left for the way back: our answer has to be there before the API server gives up, or nobody learns why. */
+    /**
+     * The share of the timeout reserved for the response, which must arrive before the API server gives up or the cause
+     * is lost.
+     */
     private static final int MARGIN = 10;
 
     private static final long LEAST = 100;
@@ -27,7 +33,9 @@ public record ReviewLimits(int bodyBytes, long openBytes, Duration time) {
         bodyBytes = (int) Math.min(bodyBytes, openBytes);
     }
 
-    /** @param asked the {@code timeout} of the question, such as {@code 3s}; empty or unreadable where there is none */
+    /**
+     * @param asked the request's {@code timeout} parameter, such as {@code 3s}; ignored if it is empty or malformed
+     */
     Duration deadline(String asked) {
         Duration whole = time;
         if (asked.endsWith("s") && asked.length() < 8) {
@@ -35,7 +43,7 @@ public record ReviewLimits(int bodyBytes, long openBytes, Duration time) {
                 whole = Duration.ofMillis(
                         Math.round(Double.parseDouble(asked.substring(0, asked.length() - 1)) * 1000));
             } catch (NumberFormatException other) {
-                // Whoever asks in another way waits as long as usual.
+                // A malformed timeout falls back to the default.
             }
         }
         return whole.minus(whole.dividedBy(MARGIN)).compareTo(Duration.ofMillis(LEAST)) > 0

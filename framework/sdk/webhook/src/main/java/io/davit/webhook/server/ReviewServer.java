@@ -21,9 +21,10 @@ import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers questions over HTTPS, each in a virtual thread.
+ * The HTTPS server for webhooks, with one virtual thread per request.
  *
- * <p>Every question has an answer before the API server gives up on it: one that takes too long is interrupted, and told as such.
+ * <p>Every request gets a response before the API server times out: a handler that takes too long is interrupted and
+ * reported as a timeout.
  */
 public final class ReviewServer implements AutoCloseable {
 
@@ -68,13 +69,13 @@ public final class ReviewServer implements AutoCloseable {
     }
 
     /**
-     * Starts one.
+     * Starts a server.
      *
-     * @param host the address to listen at
-     * @param port 0 for any free one
-     * @param keys asked at each handshake for what to show
-     * @param answers called in a thread of its own, which may block; interrupted when its time is over. It throws nothing
-     * @throws IllegalStateException when the port cannot be had
+     * @param host the address to listen on
+     * @param port 0 for any free port
+     * @param keys supplies the serving certificate for each handshake
+     * @param answers the handler; it runs in its own thread, may block, is interrupted on timeout, and must not throw
+     * @throws IllegalStateException if the port cannot be bound
      */
     public static ReviewServer start(
             String host,
@@ -104,7 +105,7 @@ public final class ReviewServer implements AutoCloseable {
             return;
         }
         if (leaving) {
-            // The API server keeps using a connection for as long as it is open, wherever the Service leads by now.
+            // The API server keeps using an open connection even after the Service's endpoints change.
             request.response().putHeader("Connection", "close");
         }
         Buffer body = Buffer.buffer();
@@ -128,7 +129,7 @@ public final class ReviewServer implements AutoCloseable {
         });
     }
 
-    /** Reads no further. */
+    /** Rejects the request without reading the rest of its body. */
     private static void refuse(HttpServerRequest request, OpenBytes.Share share, Reply reply) {
         request.handler(null);
         share.close();
@@ -180,7 +181,7 @@ public final class ReviewServer implements AutoCloseable {
         }
     }
 
-    /** Answers what has been asked, then ends all connections. */
+    /** Completes in-flight requests, then closes all connections. */
     @Override
     public void close() {
         awaitSilence(Duration.ZERO);
@@ -189,9 +190,10 @@ public final class ReviewServer implements AutoCloseable {
     }
 
     /**
-     * Goes on answering until nobody asks any more, or for some seconds longer than that should take. From now on, each answer ends its connection.
+     * Drains the server: keeps serving until requests stop, or for a few seconds longer than that should take. Each
+     * response now closes its connection.
      *
-     * @param silence how long nobody may have asked anything: API servers hear after a while that somebody else answers
+     * @param silence how long the server must be idle, because API servers learn of endpoint changes with a delay
      */
     public void awaitSilence(Duration silence) {
         leaving = true;

@@ -1,4 +1,4 @@
-/** The HTTPS port at which the API server asks. */
+/** The HTTPS server that the API server calls. */
 @NullMarked
 package io.davit.webhook.server;
 

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** What of an object says how a run ended: all but what the server gives each object anew. */
+/** Extracts the comparable state of an object, omitting the fields that the API server generates. */
 public final class ClusterObject {
 
     private static final Set<String> METADATA = Set.of("labels", "annotations", "finalizers");
@@ -78,7 +78,7 @@ public final class ClusterObject {
         }
     }
 
-    /** As text where it is one, so that it can be found again elsewhere. */
+    /** Decodes Base64 that holds text, so that the value can be matched elsewhere. */
     private static String decoded(String base64) {
         byte[] bytes = Base64.getDecoder().decode(base64);
         try {

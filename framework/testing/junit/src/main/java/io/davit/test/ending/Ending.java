@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/** What is there when a run ends, told so that runs at different times and in different namespaces can be compared. */
+/** The final state of a run, normalized so that runs at different times and in different namespaces can be compared. */
 public record Ending(List<Item> items) {
 
     private static final Pattern TIME =
@@ -50,7 +50,7 @@ public record Ending(List<Item> items) {
         return field.equals(path) || field.startsWith(path + ".") || field.startsWith(path + "[");
     }
 
-    /** With what else is there. */
+    /** Returns the union with another state. */
     public Ending with(Ending other) {
         List<Item> all = new ArrayList<>(items);
         all.addAll(other.items());

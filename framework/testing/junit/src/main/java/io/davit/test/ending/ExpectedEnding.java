@@ -12,10 +12,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a test ends when nothing goes wrong.
+ * The expected final state of a test, learned from two fault-free runs.
  *
- * <p>It is learnt from two runs. What is the same in both has to be the same after every other one. Names and values that differ are left to
- * chance, such as passwords: of them only the number counts, and that those which were equal to each other still are.
+ * <p>Whatever is equal in both must be equal in every other run. Names and values that differ, such as passwords, are
+ * random: only their count is compared, and those that were equal to each other must stay so.
  */
 public final class ExpectedEnding {
 
@@ -54,7 +54,7 @@ public final class ExpectedEnding {
         }
     }
 
-    /** A line for each difference; none if the run ended as it should. */
+    /** Returns one line per difference, or none if the run ended as expected. */
     public List<String> differences(Ending end) {
         Map<String, Item> expected = labelled(first);
         Map<String, Item> present = labelled(end);
@@ -76,7 +76,7 @@ public final class ExpectedEnding {
         return differences;
     }
 
-    /** The groups that have more items or fewer. */
+    /** Describes the groups whose number of items differs. */
     private List<String> numbers(Ending end) {
         Map<String, List<Item>> expected = grouped(first);
         Map<String, List<Item>> present = grouped(end);
@@ -153,7 +153,7 @@ public final class ExpectedEnding {
                 .collect(Collectors.groupingBy(Item::group, LinkedHashMap::new, Collectors.toList()));
     }
 
-    /** By names that they have in every run: items whose names are left to chance are numbered in the order in which they were made. */
+    /** Returns the items by stable labels. Items with random names are numbered in creation order. */
     private Map<String, Item> labelled(Ending end) {
         Map<String, Item> labelled = new LinkedHashMap<>();
         for (Item item : end.ignoring(ignored).items()) {

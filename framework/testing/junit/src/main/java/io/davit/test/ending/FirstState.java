@@ -16,18 +16,18 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/** What beans of a test remember before its first run: each run begins with it. */
+/** A snapshot of a test's beans before its first run, which is restored for each run. */
 public final class FirstState {
 
     private final List<Runnable> steps = new ArrayList<>();
     private final Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
 
-    /** Notes what the fields of the beans hold now, and what that holds. */
+    /** Takes a deep snapshot of the beans' fields. */
     public FirstState(Collection<Object> beans) {
         beans.forEach(this::note);
     }
 
-    /** Nobody may use the beans meanwhile. */
+    /** Restores the snapshot. The beans must not be in use. */
     public void restore() {
         steps.forEach(Runnable::run);
     }

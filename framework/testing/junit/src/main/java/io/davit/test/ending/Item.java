@@ -3,12 +3,12 @@ package io.davit.test.ending;
 import java.util.Map;
 
 /**
- * Something that is there when a run ends.
+ * One element of a run's final state.
  *
- * @param group what it is one of: {@code Secret}, or {@code entry of MySql.passwords}
- * @param name tells it from others of the group; another one in each run if it is left to chance
- * @param fields their values as text, by path
- * @param isSecret whether nobody may read the values
+ * @param group its category, such as {@code Secret} or {@code entry of MySql.passwords}
+ * @param name identifies it within the group, and may be random
+ * @param fields its values as strings, by path
+ * @param isSecret whether the values must be hidden in messages
  */
 public record Item(String group, String name, Map<String, String> fields, boolean isSecret) {
 

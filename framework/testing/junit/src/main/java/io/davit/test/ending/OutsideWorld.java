@@ -15,9 +15,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What beans of a test remember in their fields, in place of a database or a mail server.
+ * Reads the state of test beans that fake external systems, such as a database or a mail server.
  *
- * <p>A field with a map or a collection has an item for each entry, any other has one.
+ * <p>A map or collection field yields one item per entry, and any other field yields one item.
  */
 public final class OutsideWorld {
 
@@ -58,7 +58,7 @@ public final class OutsideWorld {
         }
     }
 
-    /** Those of the user's own classes: what libraries keep is not the world's state. */
+    /** Returns the fields of the user's own classes. Library internals are not part of the state. */
     static List<Field> fields(Class<?> type) {
         List<Field> fields = new ArrayList<>();
         for (Class<?> each = type; each != null && isOwn(each); each = each.getSuperclass()) {
@@ -88,7 +88,7 @@ public final class OutsideWorld {
         }
     }
 
-    /** Empty for what has no state that can be told. */
+    /** Returns an empty string for a value without describable state. */
     private static String text(@Nullable Object value, int depth) {
         if (depth < 0) {
             return "";

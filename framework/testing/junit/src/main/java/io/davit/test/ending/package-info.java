@@ -1,4 +1,4 @@
-/** How a run of a test ended, and what is different after another one. */
+/** Captures and compares the final states of test runs. */
 @NullMarked
 package io.davit.test.ending;
 

@@ -5,17 +5,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The path of an object or a collection.
+ * The parsed path of an object or a collection.
  *
- * @param namespace null for kinds without namespaces, and for all namespaces
- * @param resource the kind's name in paths, such as {@code secrets}
+ * @param namespace null for cluster-scoped kinds and for all namespaces
+ * @param resource the plural resource name, such as {@code secrets}
  * @param name empty for a collection
- * @param part the subresource; empty for none
+ * @param part the subresource, or empty
  * @see <a href="https://kubernetes.io/docs/reference/using-api/api-concepts/#resource-uris">Resource URIs</a>
  */
 record ApiPath(String apiVersion, @Nullable String namespace, String resource, String name, String part) {
 
-    /** Null for a path that is none of resources, such as {@code /version}. */
+    /** Returns null for a non-resource path such as {@code /version}. */
     static @Nullable ApiPath of(String path) {
         List<String> words =
                 Arrays.stream(path.split("/")).filter(word -> !word.isEmpty()).toList();

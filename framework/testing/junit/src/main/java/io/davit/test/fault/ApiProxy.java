@@ -33,13 +33,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stands between an operator's process and the API server, so that every client library meets the same faults.
+ * A fault-injecting proxy between an operator process and the API server, which works with any client library.
  *
- * <p>When the process dies, it gets no more answers, and nothing that it asks for is done. The next process has a proxy of its own.
+ * <p>After the process crashes, its requests are neither forwarded nor answered. The next process gets a new proxy.
  */
 public final class ApiProxy implements AutoCloseable {
 
-    /** Headers of one connection, which are not handed on: on each side of the proxy other credentials count. */
+    /** Hop-by-hop headers and credentials, which are not forwarded. */
     private static final Set<String> OF_THE_CONNECTION = Set.of(
             "accept-encoding",
             "authorization",
@@ -55,13 +55,13 @@ public final class ApiProxy implements AutoCloseable {
 
     private static final Pattern WATCH = Pattern.compile("(.*&)?watch=(true|1)(&.*)?");
 
-    /** How long the operator has to be still before a watch tells what it has held back. */
+    /** How long the operator must be inactive before delayed watch events are released. */
     private static final Duration PAUSE = Duration.ofMillis(40);
 
-    /** How long it has to be still to count as idle. */
+    /** How long the operator must be inactive to count as idle. */
     private static final Duration MOMENT = Duration.ofMillis(8);
 
-    /** An answer that takes longer has met a pause of the whole JVM, which says nothing about the next one. */
+    /** A slower response indicates a JVM pause, and does not predict the next one. */
     private static final Duration SLOWEST = Duration.ofMillis(100);
 
     static {
@@ -83,7 +83,9 @@ public final class ApiProxy implements AutoCloseable {
     private volatile boolean holdsBack;
     private volatile boolean dead;
 
-    /** What the operator has to show: others on this machine could use its rights otherwise. */
+    /**
+     * The bearer token that the proxy requires, so that other local processes cannot use the operator's permissions.
+     */
     private final String token = UUID.randomUUID().toString();
 
     /**
@@ -106,44 +108,44 @@ public final class ApiProxy implements AutoCloseable {
         entrance.start();
     }
 
-    /** Goes on with another run in the same namespace. Only while the operator is idle. */
+    /** Switches to another run in the same namespace. Call only while the operator is idle. */
     public void follow(FaultPlan plan, Runnable onDeath) {
         this.plan = plan;
         this.onDeath = onDeath;
     }
 
-    /** Where the operator finds the API. */
+    /** Returns the URL that the operator uses as its API server. */
     public String url() {
         return "http://127.0.0.1:" + entrance.getAddress().getPort();
     }
 
-    /** With which the operator is let in. */
+    /** Returns the operator's bearer token for the proxy. */
     public String token() {
         return token;
     }
 
     /**
-     * Whether the operator has nothing to ask, and nothing is held back that it has to be told.
+     * Returns whether the operator has no request in flight and no events are held back.
      *
-     * @param handled how far each watch of Davit's runtime has come. If the operator has no other watches, and none is behind, no event is on its
-     *     way, however slow the machine is.
+     * @param handled the last {@code resourceVersion} handled by each watch of Davit's runtime. If the operator has no
+     *     other watches and none is behind, no event is in flight, however slow the machine is.
      */
     public boolean isIdle(LongStream handled) {
         boolean upToDate = Arrays.equals(handled.sorted().toArray(), watches.revisions());
         return !holdsBack && isStill(upToDate ? MOMENT : patient(MOMENT));
     }
 
-    /** Whether the operator has neither asked nor been told anything for this time. */
+    /** Returns whether there has been no request or event for the given time. */
     private boolean isStill(Duration time) {
         return underway.get() == 0 && System.nanoTime() - last > time.toNanos();
     }
 
-    /** Longer where answers take long, since what a watch has to tell is then late, too. */
+    /** Extends the time if responses are slow, because watch events are then late too. */
     private Duration patient(Duration time) {
         return Duration.ofNanos(Math.max(time.toNanos(), 3 * slowness));
     }
 
-    /** Whether the operator has been told of this version of an object, if it watches all of the kind. */
+    /** Returns whether this version of an object has been delivered to the operator, if it watches the entire kind. */
     public boolean hasTold(String apiVersion, String kind, String resourceVersion) {
         return watches.haveTold(apiVersion + "/" + kind, Long.parseLong(resourceVersion));
     }
@@ -271,7 +273,7 @@ public final class ApiProxy implements AutoCloseable {
         return path != null && path.name().isEmpty();
     }
 
-    /** Until the operator has done all that it does without news. */
+    /** Disrupts the watches until the operator has done all that it can without new events. */
     private void disturb(@Nullable Fault fault, URI written) {
         if (fault == Fault.ENDED_WATCHES) {
             watches.end();
@@ -325,7 +327,7 @@ public final class ApiProxy implements AutoCloseable {
                 exchange, kind(exchange.getRequestURI()), request, since(exchange.getRequestURI()), answer.body());
     }
 
-    /** Which objects a watch is about, wherever it begins. */
+    /** Identifies a watch's objects, regardless of its starting {@code resourceVersion}. */
     private static String objects(URI uri) {
         return Stream.of(uri.getPath() + "&" + uri.getRawQuery())
                 .flatMap(all -> Stream.of(all.split("&")))

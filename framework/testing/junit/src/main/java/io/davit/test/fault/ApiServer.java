@@ -25,9 +25,9 @@ public final class ApiServer implements AutoCloseable {
     }
 
     /**
-     * The one that this client speaks to.
+     * Returns the API server of this client.
      *
-     * @param operators has the credentials of the operators
+     * @param operators the configuration with the operators' credentials
      */
     public static ApiServer of(KubernetesClient administrator, Config operators) {
         try {
@@ -48,7 +48,7 @@ public final class ApiServer implements AutoCloseable {
         return client;
     }
 
-    /** Where the server has what its clients ask for by this path, which may be below one of its own. */
+    /** Resolves a request path against the API server's URL, which may have a path prefix. */
     URI at(URI asked) {
         return URI.create(url + asked.getRawPath() + (asked.getRawQuery() == null ? "" : "?" + asked.getRawQuery()));
     }

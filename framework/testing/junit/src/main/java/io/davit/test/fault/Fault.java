@@ -3,25 +3,25 @@ package io.davit.test.fault;
 /** What can go wrong at a write of the operators, at a change by the test, or in a response. */
 public enum Fault {
 
-    /** The process ends and starts again; what it was about to write is not written. */
+    /** The process crashes and restarts before the write is sent. */
     DEATH_BEFORE("the operator dies before %s"),
 
-    /** The process ends and starts again, and never learns that it has written. */
+    /** The process crashes and restarts after the write, without seeing the response. */
     DEATH_AFTER("the operator dies after %s"),
 
-    /** Somebody else was faster; the next try succeeds. */
+    /** The write fails with a conflict, and the retry succeeds. */
     CONFLICT("a conflict refuses %s"),
 
-    /** The server is said to be too slow, but has done it. */
+    /** The write succeeds, but the client gets a timeout. */
     LOST_ANSWER("the answer to %s is lost"),
 
-    /** Whoever reads from a cache finds the object as it was before. */
+    /** The watch event is delayed, so caches are stale. */
     LATE_WATCH("the watch is late to tell of %s"),
 
-    /** They go on where they were. */
+    /** All watches are closed and resume from their last {@code resourceVersion}. */
     ENDED_WATCHES("all watches end at %s"),
 
-    /** The server has forgotten where they were, and everything is listed again. */
+    /** All watches get 410 Gone and must relist. */
     EXPIRED_WATCHES("all watches expire at %s"),
     /** The first list of the kind contains an object that cannot be deserialized. */
     UNREADABLE_IN_LIST("a list has an unreadable %2$s"),
@@ -52,7 +52,7 @@ public enum Fault {
         return this == UNREADABLE_IN_LIST || this == UNREADABLE_IN_WATCH;
     }
 
-    /** A sentence without its full stop. */
+    /** Describes the fault. Tests and seeds identify faults by this text, so it must not change. */
     String at(String write, String kind) {
         return text.formatted(write, kind);
     }

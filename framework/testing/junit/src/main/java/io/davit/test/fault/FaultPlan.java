@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What an operator writes in one run, however often it dies, and the fault that it meets. */
+/** Records an operator's writes during one run, across crashes, and decides where to inject the fault. */
 public final class FaultPlan {
 
     private final @Nullable PlannedFault planned;
@@ -39,7 +39,7 @@ public final class FaultPlan {
         return List.copyOf(writes);
     }
 
-    /** What they were answered with: the same with the names that the server gave. */
+    /** Returns the written objects, with the names that the API server assigned. */
     public synchronized List<Write> objects() {
         return List.copyOf(objects);
     }
@@ -111,7 +111,7 @@ public final class FaultPlan {
         return neighbor;
     }
 
-    /** Notes the write, and tells what happens to it. */
+    /** Records the write and returns the fault to inject at it. */
     synchronized @Nullable Fault meet(Write write) {
         writes.add(write);
         return planned != null && planned.fault().isAtWrite() && planned.write().isLike(write) && ++met == planned.nth()

@@ -8,7 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Tells kinds by their names in paths. */
+/** Maps plural resource names to kinds. */
 final class KindNames {
 
     private final Function<String, Map<String, String>> ask;
@@ -25,7 +25,9 @@ final class KindNames {
         });
     }
 
-    /** @param ask for the kinds of an {@code apiVersion} by their names in paths */
+    /**
+     * @param ask returns the kinds of an {@code apiVersion} by plural resource name
+     */
     KindNames(Function<String, Map<String, String>> ask) {
         this.ask = ask;
     }
@@ -34,7 +36,7 @@ final class KindNames {
     String of(String apiVersion, String resource) {
         Map<String, String> names = known.getOrDefault(apiVersion, Map.of());
         if (!names.containsKey(resource)) {
-            // Definitions may have been added since.
+            // CRDs may have been added since.
             names = ask.apply(apiVersion);
             known.put(apiVersion, names);
         }

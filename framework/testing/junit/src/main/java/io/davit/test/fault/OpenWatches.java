@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The watches of an operator: what they tell can be held back, and they can be ended. */
+/** The open watches of an operator, which can be delayed and closed. */
 final class OpenWatches {
 
     private static final int PART = 1 << 13;
@@ -20,7 +20,7 @@ final class OpenWatches {
     private static final Pattern VERSION = Pattern.compile("\"resourceVersion\":\"(\\d{1,18})\"");
 
     private final Set<Open> open = new HashSet<>();
-    /** By request: several watches may ask for the same. */
+    /** One entry per watch, because several may have the same request. */
     private final List<String> expired = new ArrayList<>();
 
     private final Runnable onEvent;
@@ -28,7 +28,9 @@ final class OpenWatches {
     private boolean shut;
     private boolean silent;
 
-    /** @param onEvent called before an operator is told of something */
+    /**
+     * @param onEvent called before an event is delivered
+     */
     OpenWatches(Runnable onEvent) {
         this.onEvent = onEvent;
     }
@@ -53,11 +55,11 @@ final class OpenWatches {
     }
 
     /**
-     * Hands on what a watch tells, until one of the two sides ends it.
+     * Forwards a watch's events until either side closes it.
      *
      * @param kind such as {@code apps/v1/Deployment}
-     * @param request tells this watch from others; the same when it is asked for again
-     * @param since the {@code resourceVersion} with which it begins
+     * @param request identifies the watch, also across reconnects
+     * @param since the starting {@code resourceVersion}
      */
     void carry(HttpExchange exchange, String kind, String request, long since, InputStream events) throws IOException {
         Open watch = new Open(kind, request, since, events);
@@ -77,7 +79,7 @@ final class OpenWatches {
                 client.flush();
             }
         } catch (IOException e) {
-            // One of the two has ended it.
+            // One side closed the watch.
         } finally {
             if (!remove(watch)) {
                 exchange.close();
@@ -86,14 +88,16 @@ final class OpenWatches {
         }
     }
 
-    /** Whether all watches of a whole kind have told what happened up to this {@code resourceVersion}. */
+    /**
+     * Returns whether all unfiltered watches of a kind have delivered the events up to this {@code resourceVersion}.
+     */
     synchronized boolean haveTold(String kind, long revision) {
         return open.stream()
                 .filter(watch -> watch.kind.equals(kind) && !watch.hasSelector())
                 .allMatch(watch -> watch.told >= revision);
     }
 
-    /** For each watch, the {@code resourceVersion} of the last thing that it has told; sorted. */
+    /** Returns the last delivered {@code resourceVersion} of each watch, sorted. */
     synchronized long[] revisions() {
         return open.stream().mapToLong(watch -> watch.told).sorted().toArray();
     }
@@ -104,17 +108,17 @@ final class OpenWatches {
                 .forEach(found -> watch.told = Math.max(watch.told, Long.parseLong(found.group(1))));
     }
 
-    /** Holds back what watches of this kind tell, until {@link #goOn}. */
+    /** Holds back the events of this kind until {@link #goOn}. */
     synchronized void delay(String kind) {
         late = kind;
     }
 
-    /** Ends all. */
+    /** Closes all watches. */
     synchronized void end() {
         open.forEach(watch -> end(watch.events));
     }
 
-    /** Ends all, and lets none begin before {@link #goOn}; then each learns that the server has forgotten where it was. */
+    /** Closes all watches and blocks new ones until {@link #goOn}. Each then gets 410 Gone. */
     synchronized void expire() {
         shut = true;
         open.forEach(watch -> expired.add(watch.request));
@@ -127,14 +131,14 @@ final class OpenWatches {
         notifyAll();
     }
 
-    /** Ends all without a word to the operator. */
+    /** Drops all watches without notifying the operator. */
     synchronized void silence() {
         silent = true;
         end();
         notifyAll();
     }
 
-    /** Returns when a watch may begin. True if it has expired; once for each. */
+    /** Blocks until a watch may start. Returns true once for each expired watch. */
     synchronized boolean hasExpired(String request) throws InterruptedException {
         while (shut && !silent) {
             wait();

@@ -7,17 +7,17 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * One fault of a run.
+ * The fault to inject in one run.
  *
- * @param nth which one of several like writes it meets, from 1
+ * @param nth the 1-based occurrence among equal writes
  */
 public record PlannedFault(Fault fault, Write write, int nth) {
 
     /**
-     * All that can happen at the writes of an operator, the plainest first.
+     * Returns all possible faults at an operator's writes, simplest first.
      *
-     * @param first what it wrote in a run without a fault
-     * @param second the same of another run: names that only one of the two has are left to chance
+     * @param first the writes of a fault-free run
+     * @param second the writes of another one; names that occur in only one of them are random
      */
     public static List<PlannedFault> all(List<Write> first, List<Write> second) {
         Set<PlannedFault> all = new LinkedHashSet<>();

@@ -3,12 +3,12 @@ package io.davit.test.fault;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An operator's request to change an object. Two runs of the same test make equal ones, although each has a namespace of its own.
+ * An operator's write request, normalized so that two runs of a test in different namespaces produce equal values.
  *
  * @param verb such as {@code apply} or {@code delete}
- * @param part the subresource, such as {@code status}; empty for the object itself
- * @param namespace {@link #HOME} for that of the run; null for kinds without namespaces
- * @param name ends with {@link #ANY} where the server or chance completes it
+ * @param part the subresource, such as {@code status}, or empty for the object itself
+ * @param namespace {@link #HOME} for the run's namespace, or null for cluster-scoped kinds
+ * @param name ends with {@link #ANY} if the rest is generated
  */
 public record Write(
         String verb,
@@ -23,12 +23,12 @@ public record Write(
 
     static final String ANY = "*";
 
-    /** The same for an object of any name: where names are left to chance, no other run has this one. */
+    /** Returns this write with a wildcard name, for names that are random. */
     Write ofAnyName() {
         return new Write(verb, part, apiVersion, kind, namespace, ANY);
     }
 
-    /** Whether it can bring an object into existence. */
+    /** Returns whether the write can create an object. */
     public boolean mayCreate() {
         return part.isEmpty() && (verb.equals("create") || verb.equals("apply"));
     }

@@ -7,10 +7,10 @@ import java.net.URI;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Finds out which object a request changes. */
+/** Determines which object a request modifies. */
 final class WriteReader {
 
-    /** Where operators tell of themselves, or ask something: nobody decides by it. */
+    /** API groups for Events, Leases and reviews, whose writes do not affect reconciliation. */
     private static final Set<String> ASIDE =
             Set.of("events.k8s.io", "coordination.k8s.io", "authentication.k8s.io", "authorization.k8s.io");
 
@@ -25,7 +25,7 @@ final class WriteReader {
         this.home = home;
     }
 
-    /** Null for a request that changes nothing that matters. */
+    /** Returns null for a request that is not a relevant write. */
     @Nullable
     Write read(String method, URI uri, @Nullable String contentType, byte[] body) {
         ApiPath path = ApiPath.of(uri.getPath());
@@ -48,7 +48,7 @@ final class WriteReader {
                 neutral(name));
     }
 
-    /** The write with the name of the object that the server answered with. */
+    /** Returns the write with the object name from the response. */
     Write made(Write write, byte[] answer) {
         if (!write.name().endsWith(Write.ANY)) {
             return write;

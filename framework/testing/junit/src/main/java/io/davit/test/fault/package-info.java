@@ -1,4 +1,4 @@
-/** Faults between an operator and the API server. */
+/** Fault injection between an operator and the API server. */
 @NullMarked
 package io.davit.test.fault;
 

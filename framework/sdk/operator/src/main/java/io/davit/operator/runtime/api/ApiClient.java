@@ -24,10 +24,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads and writes single objects. Every answer is an object whose metadata are {@link ObservedMeta}. Lists, watches and patches
- * return a placeholder for an object that is {@link Unreadable}.
+ * A REST client for Kubernetes objects. Returned objects have {@link ObservedMeta} as their metadata. Lists, watches
+ * and patches return a placeholder for an {@link Unreadable} object.
  *
- * <p>Whatever the server refuses is a {@link KubernetesClientException} with its code.
+ * <p>An error response is thrown as a {@link KubernetesClientException} with its status code.
  */
 public final class ApiClient {
 
@@ -41,7 +41,9 @@ public final class ApiClient {
     private final AppliedFields applied;
     private final Reachability reachability;
 
-    /** @param timeout how long the server may take for an answer */
+    /**
+     * @param timeout the request timeout
+     */
     public ApiClient(KubernetesClient client, KubernetesJson json, Duration timeout) {
         this(new Requests(client, json.mapper(), timeout), json, new Reachability());
     }
@@ -53,7 +55,7 @@ public final class ApiClient {
         this.reachability = reachability;
     }
 
-    /** The same server through another client. */
+    /** Returns a copy that sends its requests with another client. */
     public ApiClient through(KubernetesClient other) {
         return new ApiClient(requests.through(other), json, reachability);
     }
@@ -64,7 +66,7 @@ public final class ApiClient {
         DRY_RUN
     }
 
-    /** As a tree of JSON, as the API server gets it. */
+    /** Returns the object as the JSON tree that is sent to the API server. */
     public ObjectNode tree(HasMetadata object) {
         return json.mapper().valueToTree(object);
     }
@@ -73,12 +75,12 @@ public final class ApiClient {
         return json.mapper().valueToTree(value);
     }
 
-    /** Reads a tree of JSON. */
+    /** Deserializes a JSON tree. */
     public <T> T value(JsonNode tree, Class<T> type) {
         return json.mapper().convertValue(tree, type);
     }
 
-    /** Applies the object; fields of other managers are taken over. */
+    /** Sends a forced server-side apply, which takes ownership of conflicting fields. */
     public <T extends HasMetadata> T apply(Kind<T> kind, ObjectNode object, String manager, Mode mode) {
         JsonNode metadata = object.path("metadata");
         String path = kind.path(
@@ -87,7 +89,7 @@ public final class ApiClient {
         return observed(patch(path + query, APPLY, object, kind), manager);
     }
 
-    /** Applies the status alone. */
+    /** Applies the status subresource. */
     public <T extends HasMetadata> T applyStatus(Kind<T> kind, ObjectNode object, String manager) {
         JsonNode metadata = object.path("metadata");
         String path = kind.path(
@@ -96,7 +98,7 @@ public final class ApiClient {
         return observed(patch(path + query, APPLY, object, kind), manager);
     }
 
-    /** Changes these fields of an object with a JSON merge patch. */
+    /** Sends a JSON merge patch. */
     public <T extends HasMetadata> T merge(Kind<T> kind, ObjectMeta of, ObjectNode patch, String manager) {
         String path = kind.path(of.getNamespace(), of.getName()) + "?fieldManager=" + encoded(manager);
         return observed(patch(path, MERGE, patch, kind), manager);
@@ -110,7 +112,7 @@ public final class ApiClient {
         return body -> new ObjectDecoder<>(json.mapper(), kind.type()).decode(body, 0, body.length);
     }
 
-    /** Deletes the object unless it was replaced by another one of its name. It may be gone already. */
+    /** Deletes the object with a UID precondition. Succeeds if it is already deleted. */
     public void delete(HasMetadata object) {
         ObjectMeta meta = object.getMetadata();
         DeleteOptions options = new DeleteOptions();
@@ -126,7 +128,7 @@ public final class ApiClient {
     }
 
     /**
-     * Deletes the object only if it has not changed since it was read. It may be gone already.
+     * Deletes the object only if it has not changed since it was read. Succeeds if it is already deleted.
      *
      * @return false if it has changed, so that the reason to delete it may no longer hold
      */
@@ -157,7 +159,10 @@ public final class ApiClient {
                         .anyMatch(message::contains);
     }
 
-    /** Whether a write was refused because its object is gone or replaced. A conflict alone is no sign of that, so the server is asked. */
+    /**
+     * Returns whether a write failed because the object was deleted or replaced. A conflict alone does not prove that,
+     * so this queries the API server.
+     */
     public boolean isGone(HasMetadata object, KubernetesClientException refusal) {
         return refusal.getCode() == 404 || (refusal.getCode() == 409 && !exists(object));
     }
@@ -170,7 +175,7 @@ public final class ApiClient {
     }
 
     /**
-     * The object as it is on the server now, with its managed fields.
+     * Reads the live object, including its managed fields.
      *
      * @throws KubernetesClientException also if the object is {@link Unreadable}
      */
@@ -178,7 +183,7 @@ public final class ApiClient {
         return find(kind, namespace, name).map(Unreadable::requireReadable);
     }
 
-    /** The same, with a placeholder for an {@link Unreadable} object. */
+    /** Like {@code get}, but returns a placeholder for an {@link Unreadable} object. */
     public <T extends HasMetadata> Optional<T> find(Kind<T> kind, @Nullable String namespace, String name) {
         if (!PathSegment.isValid(name) || (kind.namespaced() && namespace != null && !PathSegment.isValid(namespace))) {
             return Optional.empty();
@@ -193,7 +198,7 @@ public final class ApiClient {
         }
     }
 
-    /** Every object of the kind in these namespaces, or in all if there are none. */
+    /** Lists the objects of a kind in the given namespaces, or in all if the set is empty. */
     public <T extends HasMetadata> Stream<T> list(Kind<T> kind, Set<String> namespaces) {
         Stream<String> paths = namespaces.isEmpty() || !kind.namespaced()
                 ? Stream.of(kind.path(null))
@@ -202,19 +207,19 @@ public final class ApiClient {
     }
 
     /**
-     * Everything that a path lists, read in pages.
+     * Lists a collection, using pagination.
      *
-     * @param path may have a query, such as a selector
-     * @param type with {@link PartialObjectMetadata} the server sends the metadata alone, whatever the kind
+     * @param path may include a query, such as a selector
+     * @param type {@link PartialObjectMetadata} requests only the metadata, for any kind
      */
     public <T extends HasMetadata> Listing<T> list(String path, Class<T> type) {
         return list(path, type, UnaryOperator.identity());
     }
 
     /**
-     * The same, for callers who keep less of each object.
+     * Lists a collection and transforms each object to save memory.
      *
-     * @param reduction what is kept; the rest is garbage as soon as its page is read
+     * @param reduction returns the part to keep; the rest can be garbage collected after each page
      */
     public <T extends HasMetadata> Listing<T> list(String path, Class<T> type, UnaryOperator<T> reduction) {
         List<T> items = new ArrayList<>();
@@ -230,10 +235,10 @@ public final class ApiClient {
     }
 
     /**
-     * Watches what {@link #list(String, Class)} lists. Of managed fields, only those that were applied are sure to be there.
+     * Watches a collection. Only the managed fields of apply operations are guaranteed to be present.
      *
-     * @param revision where the watch begins
-     * @param time after which the server ends it
+     * @param revision the {@code resourceVersion} at which the watch starts
+     * @param time the server-side timeout
      */
     public <T extends HasMetadata> WatchStream<T> watch(String path, Class<T> type, String revision, Duration time) {
         String query = "watch=true&allowWatchBookmarks=true&resourceVersion=%s&timeoutSeconds=%d"
@@ -251,12 +256,12 @@ public final class ApiClient {
         return path + (path.contains("?") ? "&" : "?") + query;
     }
 
-    /** Returns when the server has answered anything since this {@link System#nanoTime()}. */
+    /** Blocks until the API server has responded to any request since the given {@link System#nanoTime()}. */
     public void awaitAnswer(long since) throws InterruptedException {
         reachability.await(since, () -> readBytes("/version", JSON));
     }
 
-    /** Puts what the manager applied, as a digest, in the place of the managed fields. */
+    /** Replaces the object's managed fields with a digest of the fields that the manager applied. */
     public <T extends HasMetadata> T observed(T object, String manager) {
         ObservedMeta meta = ObservedMeta.of(object);
         if (meta.getManagedFields() != null && !meta.getManagedFields().isEmpty()) {
@@ -267,7 +272,7 @@ public final class ApiClient {
     }
 
     /**
-     * Reads what a path answers, for whatever has no method here.
+     * Sends a GET request to an arbitrary path and deserializes the response.
      *
      * @param accept such as {@code application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1}
      */
@@ -275,22 +280,22 @@ public final class ApiClient {
         return requests.read(path, accept, body -> json.mapper().readValue(body, answer));
     }
 
-    /** The same as bytes, for readers of their own. */
+    /** Sends a GET request and returns the raw response body. */
     public byte[] readBytes(String path, String accept) {
         return requests.read(path, accept);
     }
 
-    /** The same as a stream, for responses that may not fit into memory. The caller closes it. */
+    /** Sends a GET request and streams the response, which may not fit into memory. The caller closes the stream. */
     public InputStream open(String path, String accept) {
         return requests.stream(path, accept, Duration.ZERO);
     }
 
-    /** Sends any request that changes something. */
+    /** Sends an arbitrary mutating request. */
     public <R> R send(String method, String path, String contentType, @Nullable Object body, Class<R> answer) {
         return requests.send(method, path, contentType, body, answer);
     }
 
-    /** The same for callers who need no answer: it is not parsed. */
+    /** Sends a mutating request without parsing the response. */
     public void tell(String method, String path, String contentType, @Nullable Object body) {
         requests.tell(method, path, contentType, body);
     }

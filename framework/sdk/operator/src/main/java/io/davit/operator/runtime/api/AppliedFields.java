@@ -16,10 +16,10 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The part of an object that one field manager applied, as the server's managed fields tell.
+ * Extracts the part of an object that one field manager applied, according to {@code managedFields}.
  *
- * <p>Where the server keeps values as they were sent, it equals what was applied; where it changes them (defaults inside of lists, quantities,
- * webhooks) it still stays the same until somebody changes one of these fields.
+ * <p>If the API server stores values as sent, the result equals the applied configuration. If it changes them (defaults
+ * in lists, quantities, webhooks), the result is still stable until one of these fields is modified.
  *
  * @see <a href="https://kubernetes.io/docs/reference/using-api/server-side-apply/">Server-Side Apply</a>
  */
@@ -33,7 +33,7 @@ final class AppliedFields {
         this.json = json;
     }
 
-    /** The digest of what the manager applied; 0 if it applied nothing. */
+    /** Returns the digest of the fields that the manager applied, or 0 if there are none. */
     long digest(HasMetadata object, String manager) {
         Map<String, Object> fields = fields(object.getMetadata().getManagedFields(), manager);
         return fields == null ? 0 : Digest.of(part(json.valueToTree(object), fields));
@@ -54,7 +54,7 @@ final class AppliedFields {
         return null;
     }
 
-    /** The value with nothing but these fields, in the notation of {@code FieldsV1}. */
+    /** Returns the value restricted to the given {@code FieldsV1} set. */
     @SuppressWarnings("unchecked")
     JsonNode part(JsonNode value, Map<String, Object> fields) {
         if (fields.isEmpty() || (fields.size() == 1 && fields.containsKey(".") && !value.isContainerNode())) {
@@ -76,7 +76,9 @@ final class AppliedFields {
         return object;
     }
 
-    /** The items that path elements such as {@code k:{"name":"web"}} and {@code v:"a"} mean, in the order of the list. */
+    /**
+     * Returns the items selected by path elements such as {@code k:{"name":"web"}} and {@code v:"a"}, in list order.
+     */
     @SuppressWarnings("unchecked")
     private JsonNode items(JsonNode list, Map<String, Object> fields) {
         Map<JsonNode, Map<String, Object>> applied = new HashMap<>();

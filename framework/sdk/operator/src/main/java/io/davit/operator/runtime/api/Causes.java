@@ -6,7 +6,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Reads the chain of an exception's causes. HTTP clients wrap the telling one, often in exceptions without a message. */
+/**
+ * Inspects an exception's cause chain. HTTP clients often wrap the informative exception in others that have no
+ * message.
+ */
 public final class Causes {
 
     /** A chain may have a cycle. */

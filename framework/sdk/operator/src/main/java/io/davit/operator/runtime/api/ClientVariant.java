@@ -8,14 +8,17 @@ import io.fabric8.kubernetes.client.impl.KubernetesClientImpl;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.util.concurrent.Executor;
 
-/** Clients that differ from another one in one respect. They share its connections and threads, and end with it: never close them. */
+/**
+ * Derives clients that have one additional interceptor. They share the original's connections, threads and lifecycle,
+ * so never close them.
+ */
 public final class ClientVariant {
 
     private ClientVariant() {}
 
     /**
-     * @param name replaces an interceptor of this name
-     * @param difference sees each request before it is sent
+     * @param name replaces any interceptor with this name
+     * @param difference intercepts each request before it is sent
      */
     public static KubernetesClient of(KubernetesClient client, String name, Interceptor difference) {
         BaseClient base = client.adapt(BaseClient.class);

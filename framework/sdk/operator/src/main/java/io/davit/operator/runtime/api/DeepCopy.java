@@ -4,12 +4,14 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.CustomResource;
 import java.util.Objects;
 
-/** Copies cached objects, so that what an operator's method changes in an argument reaches nobody else. */
+/** Copies cached objects, so that an operator method cannot modify the shared cache through its arguments. */
 public final class DeepCopy {
 
     private DeepCopy() {}
 
-    /** The object itself if it is {@link Unreadable}, or its class cannot read what it writes. */
+    /**
+     * Returns a copy, or the object itself if it is {@link Unreadable} or its class does not round-trip through JSON.
+     */
     public static <T extends HasMetadata> T of(ApiClient api, T object) {
         if (Unreadable.of(object).isPresent()) {
             return object;
@@ -28,7 +30,10 @@ public final class DeepCopy {
         return copy;
     }
 
-    /** The same for the resource itself. A spec that does not equal its copy is shared, since its class may not serialize all that it reads. */
+    /**
+     * Copies the reconciled resource. A spec that does not equal its copy is shared instead, because its class may not
+     * serialize everything that it deserializes.
+     */
     @SuppressWarnings("unchecked")
     public static <T extends HasMetadata> T ofResource(ApiClient api, T resource) {
         T copy = of(api, resource);

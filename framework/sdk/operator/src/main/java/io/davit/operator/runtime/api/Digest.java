@@ -2,7 +2,7 @@ package io.davit.operator.runtime.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
 
-/** A number of 64 bits for a JSON value: equal for equal values, whatever the order of their fields. */
+/** A 64-bit hash of a JSON value that is independent of field order. */
 public final class Digest {
 
     private static final long PRIME = 0x100000001b3L;
@@ -45,7 +45,7 @@ public final class Digest {
         return spread(hash);
     }
 
-    /** Bits that depend on all bits, so that sums of digests do not cancel each other. */
+    /** Mixes the bits, so that digests do not cancel out when summed. */
     private static long spread(long hash) {
         long mixed = (hash ^ (hash >>> 32)) * 0xd6e8feb86659fd93L;
         return mixed ^ (mixed >>> 32);

@@ -28,7 +28,7 @@ final class Durations {
 
     private Durations() {}
 
-    /** Empty for any other text, such as ISO 8601. */
+    /** Returns empty for any other format, such as ISO 8601. */
     static Optional<Duration> parse(String text) {
         int start = text.startsWith("-") || text.startsWith("+") ? 1 : 0;
         if (text.substring(start).equals("0")) {

@@ -5,9 +5,9 @@ import io.fabric8.kubernetes.api.model.Namespaced;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A kind as the API server knows it.
+ * A Kubernetes kind and its REST mapping.
  *
- * @param type the class of its objects
+ * @param type the Java class of its objects
  * @param apiVersion such as {@code apps/v1}
  * @param name such as {@code Deployment}
  * @param plural such as {@code deployments}
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public record Kind<T extends HasMetadata>(
         Class<T> type, String apiVersion, String name, String plural, boolean namespaced) {
 
-    /** What a class says of itself is read once. */
+    /** Caches the result of reading each class's annotations. */
     private static final ClassValue<Kind<?>> KNOWN = new ClassValue<>() {
         @Override
         protected Kind<?> computeValue(Class<?> type) {
@@ -43,7 +43,7 @@ public record Kind<T extends HasMetadata>(
         return of((Class<T>) object.getClass());
     }
 
-    /** The path of all objects, in the namespace or, if it is null, in all. */
+    /** Returns the collection path for a namespace, or for all namespaces if it is null. */
     public String path(@Nullable String namespace) {
         String root = apiVersion.contains("/") ? "/apis/" + apiVersion : "/api/" + apiVersion;
         return root + (namespaced && namespace != null ? "/namespaces/" + PathSegment.of(namespace) : "") + "/"
@@ -55,12 +55,12 @@ public record Kind<T extends HasMetadata>(
         return path(namespace) + "/" + PathSegment.of(object);
     }
 
-    /** As messages name an object: {@code Deployment default/web}. */
+    /** Formats an object reference for messages, such as {@code Deployment default/web}. */
     public String describe(@Nullable String namespace, String object) {
         return name + " " + (namespace == null || !namespaced ? "" : namespace + "/") + object;
     }
 
-    /** As messages name an object: {@code Deployment default/web}. */
+    /** Formats an object reference for messages, such as {@code Deployment default/web}. */
     public static String describe(HasMetadata object) {
         return of(object)
                 .describe(

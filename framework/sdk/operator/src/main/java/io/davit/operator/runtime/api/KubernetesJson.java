@@ -32,10 +32,11 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a client reads and writes objects so that an author's classes need only the fields that matter to them.
+ * The JSON serialization for clients, configured so that resource classes need to declare only the fields that they
+ * use.
  *
- * <p>Unknown fields are ignored; conditions and {@code observedGeneration} of a status that has no field for them are kept in
- * {@link ObservedMeta}.
+ * <p>Unknown fields are ignored. If a status class has no field for conditions or {@code observedGeneration}, they are
+ * kept in {@link ObservedMeta}.
  */
 public final class KubernetesJson {
 
@@ -45,7 +46,7 @@ public final class KubernetesJson {
     private static final boolean HAS_JACKSON_3 =
             KubernetesJson.class.getResource("/tools/jackson/databind/JsonNode.class") != null;
 
-    /** Jackson's usual buffers belong to a thread, and each reconcile has a new one. */
+    /** Jackson's default buffer pool is thread-local, and each reconciliation runs in a new thread. */
     private final ObjectMapper mapper = new ObjectMapper(JsonFactory.builder()
                     .recyclerPool(JsonRecyclerPools.newBoundedPool(BUFFERS))
                     .build())
@@ -104,7 +105,10 @@ public final class KubernetesJson {
         }
     }
 
-    /** Reads the status of a {@code CustomResource<Spec, Void>}, whose author has no class for it: the framework's fields are there all the same. */
+    /**
+     * Reads the status of a {@code CustomResource<Spec, Void>}, which has no status class but still has the framework's
+     * status fields.
+     */
     private static final class NoStatus extends JsonDeserializer<@Nullable Void> {
 
         @Override

@@ -3,8 +3,8 @@ package io.davit.operator.runtime.api;
 import java.util.List;
 
 /**
- * All objects of a path at one moment.
+ * A consistent snapshot of a collection.
  *
- * @param revision the {@code resourceVersion} of that moment, from which a watch goes on
+ * @param revision the {@code resourceVersion} of the snapshot, from which a watch can resume
  */
 public record Listing<T>(String revision, List<T> items) {}

@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Decodes one object on its own. An object that its class cannot hold becomes a placeholder, marked {@link Unreadable}. */
+/** Decodes a single object. An object that cannot be deserialized becomes a placeholder marked {@link Unreadable}. */
 final class ObjectDecoder<T extends HasMetadata> {
 
     /** The API server accepts deeper nesting and longer names and numbers than Jackson does by default. */
@@ -38,7 +38,7 @@ final class ObjectDecoder<T extends HasMetadata> {
     /** A placeholder leaves out what is nested deeper. */
     private static final int MAX_DEPTH = 100;
 
-    /** How many values are left out one at a time; then the whole spec or status is. */
+    /** The number of invalid values that are dropped one at a time before the entire spec or status is dropped. */
     private static final int MAX_ATTEMPTS = 8;
 
     private static final List<String> SECTIONS = List.of("spec", "status");

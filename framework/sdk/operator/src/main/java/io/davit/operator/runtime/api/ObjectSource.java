@@ -12,7 +12,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Has all objects of a kind as they are now. */
+/** A source of the current objects of a kind. */
 public interface ObjectSource {
 
     <T extends HasMetadata> List<T> list(Class<T> kind);
@@ -29,11 +29,11 @@ public interface ObjectSource {
     @FunctionalInterface
     interface Server {
 
-        /** What is at a path, as JSON. */
+        /** Returns the JSON response for a path. */
         InputStream read(String path);
     }
 
-    /** Asks the server each time. */
+    /** Returns a source that queries the API server on every call. */
     static ObjectSource of(Server server) {
         ObjectMapper json = new KubernetesJson().mapper();
         return new ObjectSource() {

@@ -7,9 +7,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Metadata of an object that came from the API server, with what the framework needs to know of it beside them.
+ * The metadata of an object read from the API server, plus the framework's bookkeeping.
  *
- * <p>It takes the place of the list of managed fields, which often is larger than the object. None of it is ever sent.
+ * <p>The bookkeeping replaces {@code managedFields}, which is often larger than the object, and is never serialized.
  */
 public final class ObservedMeta extends ObjectMeta {
 
@@ -38,7 +38,7 @@ public final class ObservedMeta extends ObjectMeta {
         setUid(from.getUid());
     }
 
-    /** The present metadata of the object, or new ones that take their place. */
+    /** Returns the object's metadata, first replacing it with an instance of this class if necessary. */
     static ObservedMeta of(HasMetadata object) {
         if (object.getMetadata() instanceof ObservedMeta known) {
             return known;

@@ -10,9 +10,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A page of a list. An item that its class cannot hold is there as a {@linkplain Unreadable placeholder}.
+ * A page of a list response. An item that cannot be deserialized becomes a {@linkplain Unreadable placeholder}.
  *
- * <p>Jackson's introspection of a class takes much memory and time, so it waits until there is an object: most kinds have none in most clusters.
+ * <p>Jackson's class introspection is expensive, so it is deferred until there is an item: most kinds have no objects
+ * in most clusters.
  */
 record Page<T>(ListMeta metadata, List<T> items) {
 

@@ -15,7 +15,10 @@ import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.IOException;
 import java.util.Set;
 
-/** Makes fabric8's own informers decode each object separately: one that its class cannot hold becomes an {@link Unreadable} placeholder. */
+/**
+ * Makes fabric8's informers decode each object separately, so that one that cannot be deserialized becomes an {@link
+ * Unreadable} placeholder.
+ */
 public final class Placeholders {
 
     private Placeholders() {}

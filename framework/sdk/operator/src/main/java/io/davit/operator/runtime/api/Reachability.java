@@ -7,10 +7,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds out when a server that did not answer is back.
+ * Detects when an unreachable API server is available again.
  *
- * <p>One thread asks, and all others wait for what it learns: so a server that starts is not asked by everybody at once, and the connection is
- * there that all can share.
+ * <p>One thread probes while the others wait for the result. This avoids a thundering herd on a starting server, and
+ * establishes the connection that all of them share.
  */
 final class Reachability {
 
@@ -21,10 +21,10 @@ final class Reachability {
     private long answered = System.nanoTime();
 
     /**
-     * Returns when the server has answered.
+     * Blocks until the API server has responded.
      *
-     * @param since an answer before this {@link System#nanoTime()} does not count
-     * @param question any small request
+     * @param since responses before this {@link System#nanoTime()} are ignored
+     * @param question a cheap probe request
      */
     void await(long since, Runnable question) throws InterruptedException {
         asking.lockInterruptibly();

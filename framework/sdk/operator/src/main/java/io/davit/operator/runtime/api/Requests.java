@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/** Sends requests and waits for their answers; whatever is no success is a {@link KubernetesClientException}. */
+/** Sends requests synchronously. Any failure is thrown as a {@link KubernetesClientException}. */
 record Requests(KubernetesClient client, HttpClient retriesOnce, ObjectMapper json, Duration timeout) {
 
     private static final String JSON = "application/json";
@@ -44,7 +44,7 @@ record Requests(KubernetesClient client, HttpClient retriesOnce, ObjectMapper js
         return exchange(client.getHttpClient(), "GET", path, request(path, accept));
     }
 
-    /** Makes something of an answer. */
+    /** Parses a response body. */
     interface Reading<R> {
         R read(byte[] body) throws IOException;
     }
@@ -57,7 +57,9 @@ record Requests(KubernetesClient client, HttpClient retriesOnce, ObjectMapper js
         return parsed(method, path, tell(method, path, contentType, body), bytes -> json.readValue(bytes, answer));
     }
 
-    /** @return the answer as it came */
+    /**
+     * @return the raw response body
+     */
     byte[] tell(String method, String path, String contentType, @Nullable Object body) {
         HttpRequest.Builder request = request(path, JSON).method(method, contentType, written(method, path, body));
         if (contentType.equals(ApiClient.APPLY)) {
@@ -74,7 +76,10 @@ record Requests(KubernetesClient client, HttpClient retriesOnce, ObjectMapper js
         return exchange(client.getHttpClient(), method, path, request);
     }
 
-    /** Returns when the answer begins. It fails when nothing comes for longer than this time. */
+    /**
+     * Returns the response body as soon as the response starts. The stream fails if it is idle for longer than the
+     * given time.
+     */
     InputStream stream(String path, String accept, Duration silence) {
         HttpResponse<InputStream> response = answer(
                 client.getHttpClient(), "GET", path, request(path, accept), silence.plus(timeout), InputStream.class);
@@ -141,7 +146,7 @@ record Requests(KubernetesClient client, HttpClient retriesOnce, ObjectMapper js
         } catch (TimeoutException e) {
             throw new KubernetesClientException(method + " " + path + " timed out after " + timeout, e);
         } finally {
-            // Without effect on an answer that is there.
+            // Has no effect if the response has arrived.
             answer.cancel(true);
         }
     }
@@ -153,7 +158,7 @@ record Requests(KubernetesClient client, HttpClient retriesOnce, ObjectMapper js
                 return new KubernetesClientException(status.getMessage(), code, status);
             }
         } catch (IOException e) {
-            // Not from an API server, but from something on the way to it.
+            // The response comes from an intermediary such as a proxy, not from the API server.
         }
         return new KubernetesClientException("%s %s: HTTP status %d".formatted(method, path, code), code, null);
     }

@@ -68,7 +68,7 @@ final class SchemaFormats extends BeanDeserializerModifier {
         }
     }
 
-    /** Leaves to Jackson what the parser does not know. */
+    /** Delegates to Jackson for input that the parser does not recognize. */
     private static final class Reader extends DelegatingDeserializer {
 
         private static final long serialVersionUID = 1;

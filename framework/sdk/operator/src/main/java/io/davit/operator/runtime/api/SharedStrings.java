@@ -7,14 +7,14 @@ import com.fasterxml.jackson.databind.deser.std.StringDeserializer;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** Returns one instance for a short value that keeps coming, such as {@code ClusterFirst}. Most strings of a cached pod are like that. */
+/** Interns short recurring strings such as {@code ClusterFirst}, which make up most of the strings in a cached pod. */
 final class SharedStrings extends StringDeserializer {
 
     private static final long serialVersionUID = 1;
 
     private static final int LONGEST = 48;
 
-    /** By hash code. It needs no lock: strings are immutable, and a lost entry is only made again. */
+    /** Indexed by hash code. No lock is needed: strings are immutable, and a lost entry is simply recreated. */
     private static final @Nullable String[] RECENT = new String[1 << 10];
 
     @Override

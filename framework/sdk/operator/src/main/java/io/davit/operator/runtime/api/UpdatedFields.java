@@ -9,7 +9,10 @@ import io.fabric8.kubernetes.api.model.ManagedFieldsEntry;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** Lets a reader skip the {@code fieldsV1} of managers that update. They are often half of an object, and operators need only those that were applied. */
+/**
+ * Skips the {@code fieldsV1} of managed fields entries with the Update operation. They are often half of an object, and
+ * operators need only the Apply entries.
+ */
 final class UpdatedFields extends DelegatingDeserializer {
 
     private static final long serialVersionUID = 1;
@@ -27,7 +30,7 @@ final class UpdatedFields extends DelegatingDeserializer {
         return new UpdatedFields(delegate);
     }
 
-    /** Where the operation comes after the fields, as in custom resources, they are read. */
+    /** If the operation follows the fields, as in custom resources, the fields are parsed. */
     @Override
     public @Nullable Object deserialize(JsonParser parser, DeserializationContext context) throws IOException {
         if (context.getAttribute(UpdatedFields.class) != null

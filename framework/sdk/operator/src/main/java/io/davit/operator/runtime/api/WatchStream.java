@@ -15,16 +15,17 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The events of a watch, as they come.
+ * A stream of watch events.
  *
- * @see <a href="https://kubernetes.io/docs/reference/using-api/api-concepts/#efficient-detection-of-changes">Efficient detection of changes</a>
+ * @see <a href="https://kubernetes.io/docs/reference/using-api/api-concepts/#efficient-detection-of-changes">Efficient
+ *     detection of changes</a>
  */
 public final class WatchStream<T extends HasMetadata> implements Closeable {
 
-    /** Something that happened. */
+    /** A watch event. */
     public sealed interface Event<T extends HasMetadata> {
 
-        /** The {@code resourceVersion} up to which everything has been told. */
+        /** Returns the {@code resourceVersion} up to which all changes have been delivered. */
         String revision();
     }
 
@@ -37,7 +38,9 @@ public final class WatchStream<T extends HasMetadata> implements Closeable {
         }
     }
 
-    /** @param object as it was when it was deleted */
+    /**
+     * @param object its last state before the deletion
+     */
     public record Gone<T extends HasMetadata>(T object) implements Event<T> {
 
         @Override
@@ -69,11 +72,12 @@ public final class WatchStream<T extends HasMetadata> implements Closeable {
     }
 
     /**
-     * Waits for the next event; null when the server has ended the watch, as it does from time to time. An object that its class cannot hold comes as
-     * a {@linkplain Unreadable placeholder}.
+     * Blocks for the next event, and returns null when the API server closes the watch, which it does periodically. An
+     * object that cannot be deserialized is returned as a {@linkplain Unreadable placeholder}.
      *
-     * @throws KubernetesClientException if the server reports an error: with code 410 it no longer knows what happened since the watch's start
-     * @throws UncheckedIOException if the server sent something that is not an event
+     * @throws KubernetesClientException if the server reports an error; code 410 means that the {@code resourceVersion}
+     *     has expired
+     * @throws UncheckedIOException if the server sent a malformed event
      * @throws IOException if the connection is lost
      */
     public @Nullable Event<T> next() throws IOException {
@@ -123,7 +127,7 @@ public final class WatchStream<T extends HasMetadata> implements Closeable {
                         case "ADDED", "MODIFIED" -> new Present<>(object.read());
                         case "DELETED" -> new Gone<>(object.read());
                         case "ERROR" -> throw problem(json.readValue(from, Status.class));
-                        // Not as one of its kind, so that nothing has to be known of that while nothing happens.
+                        // Parsed as a tree, so that an idle watch never triggers introspection of the kind's class.
                         default ->
                             new Bookmark<>(json.<JsonNode>readTree(from)
                                     .at("/metadata/resourceVersion")
@@ -143,7 +147,7 @@ public final class WatchStream<T extends HasMetadata> implements Closeable {
                 status.getMessage(), Objects.requireNonNullElse(status.getCode(), 500), status);
     }
 
-    /** Tells the server that nobody listens any more, if there still is a connection. */
+    /** Cancels the watch request if it is still connected. */
     @Override
     public void close() throws IOException {
         if (!cut) {

@@ -1,4 +1,4 @@
-/** Requests to the API server that fabric8's client has no method for: server-side apply of exactly the fields that are meant. */
+/** API requests that fabric8's client does not offer, such as a server-side apply of exactly the intended fields. */
 @NullMarked
 package io.davit.operator.runtime.api;
 

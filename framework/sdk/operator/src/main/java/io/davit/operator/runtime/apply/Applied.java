@@ -4,10 +4,10 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.List;
 
 /**
- * What applying an object came to.
+ * The result of applying an object.
  *
- * @param object as it is on the server now
- * @param fields the first few fields that were changed
+ * @param object the live object
+ * @param fields the first few changed fields
  */
 public record Applied<T extends HasMetadata>(T object, Outcome outcome, List<String> fields) {
 

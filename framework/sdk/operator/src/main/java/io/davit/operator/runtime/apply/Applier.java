@@ -18,15 +18,15 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies the objects of one operator.
+ * Applies the desired objects of one operator with server-side apply.
  *
- * <p>Whether an object already is as desired is told by digests: of what is desired, and of what the server recorded as applied. Where they
- * differ without a known reason, as after a restart if the server stores a value in another form, the server is asked once with a dry run, and
- * the answer is remembered.
+ * <p>It skips the write if the digest of the desired object matches that of the fields recorded as applied. If they
+ * differ for no known reason, for example after a restart when the API server normalizes a value, it checks once with a
+ * dry run and caches the result.
  */
 public final class Applier {
 
-    /** A resource version that no object has any more: an apply with it succeeds only where nothing exists. */
+    /** A {@code resourceVersion} that no object has, so an apply with it succeeds only if the object does not exist. */
     private static final String NOTHING_EXISTS = "1";
 
     private static final int MOST_WRITES = 20;
@@ -45,10 +45,10 @@ public final class Applier {
     }
 
     /**
-     * Brings one object to its desired state.
+     * Reconciles one object to its desired state.
      *
-     * @param decidedFrom what the method was given as its previous result, if the decision rests on it
-     * @param method as messages name it
+     * @param decidedFrom the previous result that was passed to the method, if the desired state depends on it
+     * @param method the method's name for messages
      */
     public <T extends HasMetadata> Applied<T> apply(
             T desired,
@@ -114,12 +114,14 @@ public final class Applier {
         forget(object);
     }
 
-    /** Drops what is remembered of an object that is gone. */
+    /** Discards the cached state of a deleted object. */
     public void forget(HasMetadata object) {
         settled.remove(Kind.of(object).plural() + "/" + Key.of(object));
     }
 
-    /** The version on which the decision rests, so that a newer one is not overwritten. */
+    /**
+     * Returns the {@code resourceVersion} on which the desired state is based, so that a newer one is not overwritten.
+     */
     private static <T extends HasMetadata> String decidedVersion(List<T> decidedFrom, T present) {
         return decidedFrom.stream()
                 .filter(object -> Key.of(object).equals(Key.of(present)))
@@ -164,7 +166,7 @@ public final class Applier {
             }
             api.find(kind, key.namespace(), key.name()).ifPresent(found -> {
                 requireUsable(found, resource, part, watched);
-                // The watch shows labelled objects only: one whose label was removed has to get it back to be seen.
+                // The informer sees only labeled objects, so a removed label must be restored.
                 ownership.claim(found, resource, part, watched);
             });
             throw new ChangedMeanwhile(kind.describe(key.namespace(), key.name()));

@@ -1,6 +1,9 @@
 package io.davit.operator.runtime.apply;
 
-/** An object was changed or created after it had been looked at: nothing was written, and the reconcile has to begin again. */
+/**
+ * Thrown if an object was modified or created after it was read. Nothing was written, and the reconciliation must start
+ * over.
+ */
 public final class ChangedMeanwhile extends RuntimeException {
 
     private static final long serialVersionUID = 1;

@@ -5,14 +5,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Tells which desired fields an object has otherwise, as paths such as {@code spec.template.spec.containers[0].image}. */
+/**
+ * Finds the desired fields whose live values differ, as paths such as {@code spec.template.spec.containers[0].image}.
+ */
 final class Difference {
 
     private static final int MOST = 5;
 
     private Difference() {}
 
-    /** The first few differing paths; fields that only the object has do not count. */
+    /** Returns the first few differing paths, ignoring fields that only the live object has. */
     static List<String> between(JsonNode desired, JsonNode present) {
         List<String> paths = new ArrayList<>();
         compare("", desired, present, paths);

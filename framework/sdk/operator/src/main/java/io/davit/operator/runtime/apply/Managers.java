@@ -5,12 +5,12 @@ import io.fabric8.kubernetes.api.model.ManagedFieldsEntry;
 import java.util.Comparator;
 import java.util.Optional;
 
-/** Who writes an object, as its managed fields tell. */
+/** Finds an object's writers in its managed fields. */
 final class Managers {
 
     private Managers() {}
 
-    /** The other manager that wrote last. */
+    /** Returns the most recent field manager other than the given one. */
     static Optional<String> lastExcept(HasMetadata object, String manager) {
         return object.getMetadata().getManagedFields().stream()
                 .filter(entry -> !manager.equals(entry.getManager()) && entry.getTime() != null)

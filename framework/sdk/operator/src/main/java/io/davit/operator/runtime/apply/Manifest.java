@@ -8,10 +8,11 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An object as it is applied: exactly the fields that the operator wants to own.
+ * An apply configuration: exactly the fields that the operator wants to own.
  *
- * @param tree the request's body
- * @param digest of the fields that the server will record for the operator, if it keeps all values as they are
+ * @param tree the request body
+ * @param digest the digest of the fields that the API server will record for the operator if it stores all values
+ *     unchanged
  */
 record Manifest(ObjectNode tree, long digest) {
 
@@ -30,14 +31,17 @@ record Manifest(ObjectNode tree, long digest) {
         return new Key(text(metadata, "namespace"), metadata.get("name").asText());
     }
 
-    /** The same, to be refused by the server if the object has another {@code resourceVersion} by then, or exists at all. */
+    /**
+     * Returns the body with a precondition: the API server rejects it if the object exists with a different {@code
+     * resourceVersion}.
+     */
     ObjectNode onlyIf(String resourceVersion) {
         ObjectNode guarded = tree.deepCopy();
         ((ObjectNode) guarded.get("metadata")).put("resourceVersion", resourceVersion);
         return guarded;
     }
 
-    /** The same, to be rejected by the server if the object was deleted or replaced by another one of its name. */
+    /** Returns the body with a UID precondition: the API server rejects it if the object was deleted or replaced. */
     ObjectNode onlyFor(HasMetadata present) {
         ObjectNode guarded = tree.deepCopy();
         guarded.withObjectProperty("metadata").put("uid", present.getMetadata().getUid());

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Completes what a method returned: name, namespace, marks and ownership are the framework's to add. */
+/** Completes a method's result with its name, namespace, labels, annotations and owner reference. */
 final class ManifestWriter {
 
     private static final List<String> SET_BY_THE_SERVER = List.of(
@@ -34,8 +34,8 @@ final class ManifestWriter {
     }
 
     /**
-     * @param present the object as it is on the server, if it exists
-     * @param method as messages name it, such as {@code WebPages.html}
+     * @param present the live object, if it exists
+     * @param method the method's name for messages, such as {@code WebPages.html}
      */
     Manifest write(
             HasMetadata object,
@@ -103,7 +103,10 @@ final class ManifestWriter {
         }
     }
 
-    /** The server stores {@code stringData} as {@code data}; applied as such, it would differ from it for ever. */
+    /**
+     * Moves {@code stringData} to {@code data} as the API server does. Otherwise the desired and live objects would
+     * always differ.
+     */
     private static void encodeTexts(ObjectNode tree) {
         if (tree.remove("stringData") instanceof ObjectNode texts) {
             ObjectNode data = tree.withObjectProperty("data");

@@ -14,10 +14,11 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How an operator's objects are told from others: by a label with the part that they are, and by their resource, which is their controlling
- * owner or, where objects cannot be owned, named in an annotation.
+ * The metadata that identifies an operator's objects: a label with the component name, and a controller owner reference
+ * to the resource, or an annotation if an owner reference is not possible.
  *
- * <p>Label and annotation begin with the operator's name. Their form is permanent, since objects keep them from release to release.
+ * <p>The label and annotation keys are prefixed with the operator's name. Their format must never change, because
+ * objects keep them across releases.
  */
 public record Marks(String operator, Kind<?> resource) {
 
@@ -70,7 +71,10 @@ public record Marks(String operator, Kind<?> resource) {
                 it -> new Key(resource.namespaced() ? object.getMetadata().getNamespace() : null, it));
     }
 
-    /** Whether the object is the resource's, or an orphan that the resource may adopt because this part asks for its name. */
+    /**
+     * Returns whether the object belongs to the resource, or is an orphan that the resource may adopt because this
+     * component wants its name.
+     */
     public boolean mayClaim(HasMetadata object, HasMetadata claimant, Part part) {
         Optional<Key> known = resourceOf(object);
         if (known.isPresent()) {
@@ -82,7 +86,7 @@ public record Marks(String operator, Kind<?> resource) {
                 && (origin == null || resourceName(origin).equals(Resources.name(claimant)));
     }
 
-    /** Whether this very resource is the object's controlling owner. */
+    /** Returns whether the object's controller owner reference points to this instance of the resource. */
     public boolean isOwnedBy(HasMetadata object, HasMetadata owner) {
         return ownerOf(object)
                 .filter(it -> it.getUid().equals(owner.getMetadata().getUid()))
@@ -107,7 +111,7 @@ public record Marks(String operator, Kind<?> resource) {
         return isUnowned(object) && annotation(object, originAnnotation()) == null && (part == null || part.isOwned());
     }
 
-    /** Whether the object was made for a former resource of the same name, and only waits for garbage collection. */
+    /** Returns whether the object belongs to a deleted resource of the same name and awaits garbage collection. */
     boolean isLeftOver(HasMetadata object, HasMetadata present) {
         return ownerOf(object).isPresent() && !isOwnedBy(object, present);
     }

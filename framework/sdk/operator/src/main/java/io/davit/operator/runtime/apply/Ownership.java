@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/** Adopts and deletes the dependents of one operator. Neither rests on a cache alone. */
+/** Adopts and deletes the dependents of one operator. Neither decision relies on the cache alone. */
 public final class Ownership {
 
     private final ApiClient api;
@@ -81,7 +81,7 @@ public final class Ownership {
         }
     }
 
-    /** The metadata to merge into the object; empty if its marks are right. */
+    /** Returns the metadata patch that the object needs, which is empty if its metadata is correct. */
     private ObjectNode correction(HasMetadata object, HasMetadata resource, Part part) {
         ObjectNode metadata = JsonNodeFactory.instance.objectNode();
         if (!part.name().equals(marks.label(object))) {

@@ -10,10 +10,10 @@ import io.fabric8.kubernetes.api.model.ObjectMeta;
 import java.util.function.Predicate;
 
 /**
- * The settings of the objects that one method returns.
+ * The {@code @Desired} settings of one component.
  *
- * @param name empty where the resource has only one part of the kind
- * @param isOwned whether the resource is their owner
+ * @param name empty if the resource has only one component of the kind
+ * @param isOwned whether the objects have an owner reference to the resource
  */
 public record Part(
         String name, boolean isOwned, boolean anyNamespace, boolean keep, boolean recreate, Desired.Cascade cascade) {
@@ -30,9 +30,10 @@ public record Part(
     }
 
     /**
-     * The key that a returned object will have.
+     * Returns the key that a returned object will have.
      *
-     * @param exists whether the resource has an object with this key: it keeps a default name that was not fitted to its kind
+     * @param exists tests whether the resource has an object with a key; an existing object keeps a default name that
+     *     was not shortened for its kind
      */
     public Key keyOf(HasMetadata object, HasMetadata resource, Predicate<Key> exists) {
         ObjectMeta given = object.getMetadata() == null ? new ObjectMeta() : object.getMetadata();

@@ -1,25 +1,25 @@
 package io.davit.operator.runtime.apply;
 
 /**
- * What is known of an object that was applied or compared before.
+ * The cached result of earlier applies or comparisons of an object.
  *
- * @param desired the digest of what was desired
- * @param applied the digest of what the server recorded for it
- * @param writes how often it was written since {@code since}
- * @param since when counting began, by {@link System#nanoTime}
+ * @param desired the digest of the desired state
+ * @param applied the digest of the fields that the API server recorded for it
+ * @param writes the number of writes since {@code since}
+ * @param since the start of the counting window, in {@link System#nanoTime}
  */
 record Settled(long desired, long applied, int writes, long since) {
 
     private static final long WINDOW = 60_000_000_000L;
 
-    /** After another write, or none. */
+    /** Returns the state after another apply, which may have skipped the write. */
     Settled next(long newDesired, long newApplied, boolean written, long now) {
         boolean expired = now - since > WINDOW;
         int before = expired ? 0 : writes;
         return new Settled(newDesired, newApplied, before + (written ? 1 : 0), expired ? now : since);
     }
 
-    /** Whether this would be one write too many in a minute. */
+    /** Returns whether another write would exceed the limit per minute. */
     boolean isLoop(int limit, long now) {
         return writes >= limit && now - since <= WINDOW;
     }

@@ -1,6 +1,6 @@
 package io.davit.operator.runtime.apply;
 
-/** A method returned something that cannot be meant. The message names the method and the remedy. */
+/** Thrown if a method returns an invalid result. The message names the method and the fix. */
 public final class UnusableResult extends RuntimeException {
 
     private static final long serialVersionUID = 1;

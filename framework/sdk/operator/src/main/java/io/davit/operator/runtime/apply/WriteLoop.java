@@ -1,6 +1,9 @@
 package io.davit.operator.runtime.apply;
 
-/** Somebody undoes every write of an object, or a method returns something else each time. Writing stops for a while. */
+/**
+ * Thrown if another client reverts every write to an object, or a method returns a different result each time. Writes
+ * are suspended for a while.
+ */
 public final class WriteLoop extends RuntimeException {
 
     private static final long serialVersionUID = 1;

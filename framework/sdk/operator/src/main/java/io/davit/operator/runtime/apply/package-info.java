@@ -1,4 +1,7 @@
-/** Brings an object of the cluster to its desired state with as few writes as possible, and never by overwriting what is somebody else's. */
+/**
+ * Reconciles an object to its desired state with as few writes as possible, without overwriting objects that belong to
+ * others.
+ */
 @NullMarked
 package io.davit.operator.runtime.apply;
 

@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Finds out which cluster operators run against. */
+/** Resolves the client configuration of the operators' cluster. */
 final class ClusterConfigs {
 
     private ClusterConfigs() {}
 
-    /** The cluster that the properties, the environment or the pod names. */
+    /** Returns the configuration from the properties, the environment or the pod's service account. */
     static Config find(
             @Nullable Path kubeconfig, @Nullable String context, Map<String, String> environment, Path home) {
         if (kubeconfig != null) {

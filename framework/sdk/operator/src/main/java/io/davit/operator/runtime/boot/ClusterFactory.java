@@ -33,7 +33,7 @@ record ClusterFactory(
 
     private static final String ONLY = "default";
 
-    /** One supplier for each cluster; each call connects anew. */
+    /** Returns one supplier per cluster. Each call opens a new connection. */
     Map<String, Supplier<OperatorCluster>> clusters(ObjectProvider<Config> config) {
         if (beans.isEmpty()) {
             return Map.of();

@@ -42,17 +42,18 @@ import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
 
 /**
- * Runs every bean annotated with {@link Operator}, every {@link Controller}, and every {@link Reconciler} of java-operator-sdk.
+ * Auto-configuration that runs every {@link Operator} bean, every {@link Controller}, and every java-operator-sdk
+ * {@link Reconciler}.
  *
- * <p>A bean of type {@link Config} says which cluster, one of type {@link KubernetesClient} replaces the client that other beans get. Those of type
- * {@link Interceptor} see all requests of operators.
+ * <p>A {@link Config} bean selects the cluster, a {@link KubernetesClient} bean replaces the client that is injected
+ * into other beans, and {@link Interceptor} beans intercept all operator requests.
  */
 @AutoConfiguration
 @ConditionalOnProperty(prefix = "davit.operator", name = "enabled", matchIfMissing = true)
 @EnableConfigurationProperties(OperatorProperties.class)
 public final class OperatorAutoConfiguration {
 
-    /** Found when something needs a cluster: an application without operators starts without one. */
+    /** Lazy, so that an application without operators starts without a cluster. */
     @Bean
     @Lazy
     @ConditionalOnMissingBean

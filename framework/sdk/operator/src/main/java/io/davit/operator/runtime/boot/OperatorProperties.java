@@ -9,20 +9,22 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * How the application's operators run.
+ * Configuration properties for operators.
  *
- * @param enabled Whether operators run at all.
- * @param kubeconfig Kubeconfig of the cluster. By default KUBECONFIG, ~/.kube/config or, in a pod, the pod's service account.
- * @param context Context of the kubeconfig. By default its current one.
- * @param clusters Several clusters by name, instead of one: the operators run against each of them.
- * @param namespaces Namespaces whose resources are reconciled. By default all.
- * @param maxConcurrentReconciles How many resources are reconciled at once.
- * @param cacheSyncTimeout How long a watch may take to deliver all objects at the start.
- * @param requestTimeout How long a request to the API server may take.
- * @param shutdownTimeout How long running reconciles may take to finish when the application stops.
- * @param exitOnOutOfMemory Whether the process exits after an OutOfMemoryError. By default when the application has operators and is started by its main method, not by a test or a servlet container.
- * @param retry Pauses between tries of what failed.
- * @param leaderElection Election of the replica that acts.
+ * @param enabled Whether to run operators.
+ * @param kubeconfig Path of the kubeconfig. Defaults to KUBECONFIG, ~/.kube/config or, in a pod, the pod's service
+ *     account.
+ * @param context Kubeconfig context. Defaults to the current context.
+ * @param clusters Clusters by name, to run the operators against several clusters instead of one.
+ * @param namespaces Namespaces whose resources are reconciled. Defaults to all.
+ * @param maxConcurrentReconciles Maximum number of concurrent reconciliations.
+ * @param cacheSyncTimeout Timeout for the initial sync of an informer cache.
+ * @param requestTimeout Timeout for requests to the API server.
+ * @param shutdownTimeout Time to wait for running reconciliations on shutdown.
+ * @param exitOnOutOfMemory Whether the process exits after an OutOfMemoryError. Enabled by default if the application
+ *     has operators and is started by its main method, not by a test or a servlet container.
+ * @param retry Backoff for failed reconciliations.
+ * @param leaderElection Leader election among replicas.
  */
 @ConfigurationProperties("davit.operator")
 public record OperatorProperties(
@@ -49,17 +51,17 @@ public record OperatorProperties(
     /**
      * One of several clusters.
      *
-     * @param kubeconfig Kubeconfig of the cluster.
-     * @param context Context of the kubeconfig. By default its current one.
+     * @param kubeconfig Path of the kubeconfig.
+     * @param context Kubeconfig context. Defaults to the current context.
      */
     public record Cluster(Path kubeconfig, @Nullable String context) {}
 
     /**
-     * Pauses between tries.
+     * Exponential retry backoff.
      *
-     * @param initialInterval Pause before the first retry.
-     * @param maxInterval Longest pause.
-     * @param multiplier How much longer each pause is than the one before.
+     * @param initialInterval Delay before the first retry.
+     * @param maxInterval Maximum delay between retries.
+     * @param multiplier Factor by which the delay grows after each retry.
      */
     public record Retry(
             @DefaultValue("1s") Duration initialInterval,
@@ -67,14 +69,14 @@ public record OperatorProperties(
             @DefaultValue("2") double multiplier) {}
 
     /**
-     * Election of the replica that acts.
+     * Leader election among replicas.
      *
-     * @param enabled Whether replicas elect a leader. By default in a pod only.
-     * @param leaseName Name of the Lease. By default the application's name.
-     * @param leaseNamespace Namespace of the Lease. By default the pod's or the kubeconfig's.
-     * @param leaseDuration How long others wait for a leader that no longer renews its Lease.
-     * @param renewDeadline How long a leader acts without having renewed its Lease.
-     * @param retryPeriod Pause between two tries to get or renew the Lease.
+     * @param enabled Whether to elect a leader. Enabled by default only in a pod.
+     * @param leaseName Name of the Lease. Defaults to the application name.
+     * @param leaseNamespace Namespace of the Lease. Defaults to that of the pod or the kubeconfig.
+     * @param leaseDuration Time that other replicas wait before they take over a Lease that is not renewed.
+     * @param renewDeadline Time after which a leader that cannot renew its Lease stops leading.
+     * @param retryPeriod Interval between attempts to acquire or renew the Lease.
      */
     public record LeaderElection(
             @Nullable Boolean enabled,

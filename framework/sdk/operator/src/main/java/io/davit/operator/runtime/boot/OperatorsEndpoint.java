@@ -12,8 +12,8 @@ import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 import org.springframework.boot.actuate.endpoint.annotation.Selector;
 
 /**
- * {@code /actuator/operators}: the operators of the application; with an operator's name and a resource, why the resource is as it is, as in
- * {@code /actuator/operators/webpages.example.com/default/hello}.
+ * The Actuator endpoint {@code /actuator/operators}. It lists the application's operators, and explains a resource's
+ * last reconciliation at paths such as {@code /actuator/operators/webpages.example.com/default/hello}.
  */
 @Endpoint(id = "operators")
 public final class OperatorsEndpoint {

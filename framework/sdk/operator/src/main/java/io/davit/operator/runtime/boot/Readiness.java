@@ -8,8 +8,9 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;
 
 /**
- * The application is ready once its operators know all objects, so that a rolling update does not stop the old replica before the new one can
- * take over. Being the leader is no condition: a standby would keep the update waiting for ever.
+ * Reports the application as ready once its informer caches have synced, so that a rolling update does not stop the old
+ * replica before the new one can take over. Leadership is not required, because a standby would block the update
+ * forever.
  */
 final class Readiness implements ApplicationListener<AvailabilityChangeEvent<ReadinessState>> {
 

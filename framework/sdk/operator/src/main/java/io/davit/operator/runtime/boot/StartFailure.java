@@ -3,7 +3,7 @@ package io.davit.operator.runtime.boot;
 import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 
-/** Why an application with operators cannot start; Spring Boot prints it in place of a stack trace. */
+/** A startup failure of an operator application. Spring Boot prints its description instead of a stack trace. */
 public final class StartFailure extends RuntimeException {
 
     private static final long serialVersionUID = 1;

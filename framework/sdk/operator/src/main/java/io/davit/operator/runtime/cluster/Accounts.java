@@ -9,7 +9,7 @@ import io.fabric8.kubernetes.client.http.Interceptor;
 import io.fabric8.kubernetes.client.utils.TokenRefreshInterceptor;
 import java.util.Map;
 
-/** Accounts of single controllers, so that each has only the rights that it needs. The others share the client's account. */
+/** Per-controller credentials, for least privilege. Controllers without their own share those of the client. */
 public final class Accounts {
 
     /** All controllers share the client's account. */
@@ -22,7 +22,7 @@ public final class Accounts {
         this.tokens = Map.copyOf(tokens);
     }
 
-    /** The client with the controller's account. */
+    /** Returns a client that authenticates as the controller. */
     KubernetesClient client(Controller controller, KubernetesClient client) {
         String token = tokens.get(controller.name());
         return token == null

@@ -7,11 +7,11 @@ import java.util.Collection;
 import java.util.Map;
 
 /**
- * What an application wants to run.
+ * The beans that the runtime runs.
  *
- * @param operators annotated beans with what their classes say
- * @param controllers beans that reconcile keys
- * @param reconcilers beans that are java-operator-sdk's own kind of reconciler
+ * @param operators the {@code @Operator} beans by their plans
+ * @param controllers the key-based controllers
+ * @param reconcilers the java-operator-sdk reconcilers
  */
 public record Beans(
         Map<OperatorPlan, Object> operators,

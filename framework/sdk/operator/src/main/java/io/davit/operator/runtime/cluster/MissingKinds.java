@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
-/** Tells which kinds operators need and the cluster does not serve, before a watch fails because of it. */
+/** Detects kinds that operators need but the cluster does not serve, before a watch fails on them. */
 public final class MissingKinds {
 
     private static final int AT_ONCE = 8;

@@ -23,9 +23,9 @@ import java.util.List;
 import java.util.stream.LongStream;
 
 /**
- * All operators of an application in one cluster.
+ * Runs all operators of an application against one cluster, like controller-runtime's manager.
  *
- * <p>Caches are filled before this replica leads, so that a new leader acts at once.
+ * <p>Caches sync before this replica becomes the leader, so that failover is immediate.
  */
 public final class OperatorCluster implements AutoCloseable {
 
@@ -107,7 +107,7 @@ public final class OperatorCluster implements AutoCloseable {
         return name;
     }
 
-    /** Fills all caches, and begins to reconcile as soon as this replica leads. */
+    /** Syncs all caches, and starts reconciling as soon as this replica is the leader. */
     public void start() {
         watches.start(operators.stream().flatMap(RunningOperator::watches).toList(), settings.startTimeout());
         operators.forEach(RunningOperator::start);
@@ -133,7 +133,10 @@ public final class OperatorCluster implements AutoCloseable {
                 && plain.isHealthy();
     }
 
-    /** Whether nothing is running, waiting or due, and every own write has come back. */
+    /**
+     * Returns whether no work is running, queued or due, and the watches have reported all of the operators' own
+     * writes.
+     */
     public boolean isQuiet() {
         return started
                 && turns.running() == 0
@@ -143,7 +146,7 @@ public final class OperatorCluster implements AutoCloseable {
                 && controllers.stream().allMatch(RunningController::isQuiet);
     }
 
-    /** For each watch, the {@code resourceVersion} up to which the operators have been told of changes. */
+    /** Returns, for each watch, the {@code resourceVersion} up to which events have been dispatched. */
     public LongStream revisions() {
         return watches.revisions();
     }

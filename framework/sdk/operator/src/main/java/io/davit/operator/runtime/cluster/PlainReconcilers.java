@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.core.ResolvableType;
 
 /**
- * Beans that implement java-operator-sdk's {@code Reconciler}: they run beside the annotated ones, as that library runs them, with the same
- * client, namespaces, pauses between tries and leadership.
+ * Runs java-operator-sdk {@code Reconciler} beans with that library, using the same client, namespaces, retry backoff
+ * and leader election as the annotated operators.
  */
 final class PlainReconcilers implements AutoCloseable {
 
@@ -94,7 +94,7 @@ final class PlainReconcilers implements AutoCloseable {
         return sdk == null || sdk.getRuntimeInfo().allEventSourcesAreHealthy();
     }
 
-    /** Whether none of them runs or waits for its turn. */
+    /** Returns whether no reconciliation is running or queued. */
     boolean isQuiet() {
         return gate.unfinished.get() == 0;
     }
@@ -132,10 +132,10 @@ final class PlainReconcilers implements AutoCloseable {
         }
     }
 
-    /** Threads that begin nothing while another replica is the leader. */
+    /** An executor that starts no tasks unless this replica is the leader. */
     private static final class Gate extends ThreadPoolExecutor implements ExecutorService {
 
-        /** The pool's own numbers miss a task on its way from the queue to a thread. */
+        /** The pool's own counters miss a task that has left the queue but not yet reached a thread. */
         private final AtomicInteger unfinished = new AtomicInteger();
 
         private boolean open;

@@ -6,15 +6,15 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * How operators run against a cluster.
+ * The settings for running operators against a cluster.
  *
- * @param namespaces to watch; empty for all
- * @param workers how many resources are reconciled at once
- * @param startTimeout how long a watch may take to deliver all objects
- * @param requestTimeout how long a request may take
- * @param stopTimeout how long running reconciles may take to finish when the application stops
- * @param lease empty for an operator with one replica
- * @param accounts of single controllers
+ * @param namespaces the namespaces to watch, or empty for all
+ * @param workers the maximum number of concurrent reconciliations
+ * @param startTimeout the timeout for the initial cache sync
+ * @param requestTimeout the timeout for API requests
+ * @param stopTimeout the time to wait for running reconciliations on shutdown
+ * @param lease empty if leader election is disabled
+ * @param accounts the per-controller credentials
  */
 public record Settings(
         Set<String> namespaces,
@@ -26,9 +26,9 @@ public record Settings(
         Optional<Lease> lease,
         Accounts accounts) {
 
-    /** The pauses between tries. */
+    /** The retry backoff. */
     public record Retry(Duration initialInterval, Duration maxInterval, double multiplier) {}
 
-    /** The Lease that the acting replica holds. */
+    /** The leader election Lease. */
     public record Lease(String namespace, String name, String identity, LeaseTimes times) {}
 }

@@ -1,4 +1,4 @@
-/** The operators that run against one cluster, and what they share: client, watches, turns, leadership. */
+/** The operators of one cluster and what they share: client, informers, workers and leader election. */
 @NullMarked
 package io.davit.operator.runtime.cluster;
 

@@ -7,22 +7,22 @@ import io.fabric8.kubernetes.client.http.HttpClient;
 import io.fabric8.kubernetes.client.utils.HttpClientUtils;
 import java.time.Duration;
 
-/** Makes clients that read resources as operators need them. */
+/** Builds Kubernetes clients with the serialization and transport that operators need. */
 public final class Connections {
 
-    /** What fabric8 takes unless the application brings another HTTP client, or none of this one. */
+    /** fabric8's default HTTP client, used unless the application provides another or excludes this one. */
     private static final String USUAL = "io.fabric8.kubernetes.client.vertx.VertxHttpClientFactory";
 
     private static final Duration SILENCE = Duration.ofSeconds(10);
 
     private Connections() {}
 
-    /** Begins a client, which connects with its first request. */
+    /** Returns a client builder. The client connects on its first request. */
     public static KubernetesClientBuilder to(Config config, KubernetesJson json) {
         return to(config, json, http(config));
     }
 
-    /** The same with another HTTP client. */
+    /** Returns a client builder that uses the given HTTP client. */
     public static KubernetesClientBuilder to(Config config, KubernetesJson json, HttpClient.Factory http) {
         return new KubernetesClientBuilder()
                 .withConfig(config)
@@ -43,7 +43,7 @@ public final class Connections {
         }
     }
 
-    /** The application's own HTTP client, or else one that speaks HTTP/2 where it can. */
+    /** Returns the application's own HTTP client factory, or else one that prefers HTTP/2. */
     public static HttpClient.Factory http(Config config) {
         HttpClient.Factory found = HttpClientUtils.getHttpClientFactory();
         boolean usual = found.getClass().getName().equals(USUAL);

@@ -12,8 +12,8 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Asks a server that has been silent for a sign of life, and closes the connection if none comes: otherwise everything that shares it would
- * wait for ever for a server that stands still, or is cut off.
+ * Sends an HTTP/2 PING on an idle connection and closes it if there is no reply. Otherwise all requests on the
+ * connection would hang on a frozen or partitioned server.
  *
  * @see <a href="https://www.rfc-editor.org/rfc/rfc9113#name-ping">RFC 9113, PING</a>
  */
@@ -26,12 +26,12 @@ final class Heartbeat extends IdleStateHandler {
         super(silence.toMillis(), 0, 0, TimeUnit.MILLISECONDS);
     }
 
-    /** Begins once it is known that the connection is one of HTTP/2. */
+    /** Starts the heartbeat once HTTP/2 has been negotiated. */
     static void of(SslHandler tls, Duration silence) {
         var _ = tls.handshakeFuture().addListener((Future<Channel> handshake) -> {
             if (handshake.isSuccess() && ApplicationProtocolNames.HTTP_2.equals(tls.applicationProtocol())) {
                 Channel channel = handshake.getNow();
-                // Not now: Vert.x has yet to put its own handlers in place of all others.
+                // Deferred, because Vert.x has yet to replace the pipeline's handlers with its own.
                 var _ = channel.eventLoop()
                         .schedule(() -> begin(channel, tls, silence), silence.toMillis(), TimeUnit.MILLISECONDS);
             }

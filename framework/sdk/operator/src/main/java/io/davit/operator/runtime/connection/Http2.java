@@ -21,16 +21,16 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 
 /**
- * fabric8's client, which asks for HTTP/2 and takes HTTP/1.1 where the server has nothing else.
+ * fabric8's Vert.x client, configured to negotiate HTTP/2 and fall back to HTTP/1.1.
  *
- * <p>Another connection is opened only while the server allows no more streams on those that there are.
+ * <p>It opens another connection only when the existing ones have reached the server's stream limit.
  */
 final class Http2 extends VertxHttpClientFactory {
 
-    /** What may be on its way to one reader. */
+    /** The flow-control window of one stream. */
     private static final int STREAM_WINDOW = 1 << 20;
 
-    /** More than all streams together can fill, so that a slow reader holds up nobody else. */
+    /** Larger than all stream windows together, so that a slow reader does not block other streams. */
     private static final int CONNECTION_WINDOW = 1 << 30;
 
     private static final ApplicationProtocolConfig OFFER = new ApplicationProtocolConfig(
@@ -42,7 +42,9 @@ final class Http2 extends VertxHttpClientFactory {
 
     private final Duration silence;
 
-    /** @param silence after which a server is asked for a sign of life, and again after which it is given up */
+    /**
+     * @param silence the idle time before a PING is sent, and the timeout for its reply
+     */
     Http2(Duration silence) {
         this.silence = silence;
     }
@@ -58,7 +60,7 @@ final class Http2 extends VertxHttpClientFactory {
         options.getInitialSettings().setInitialWindowSize(STREAM_WINDOW);
     }
 
-    /** The same TLS, with an offer of protocols except for WebSockets. */
+    /** TLS options that offer ALPN protocols, except on WebSocket connections. */
     private static final class Offering extends JdkSSLEngineOptions {
 
         private final SslContextFactory plain;
@@ -114,7 +116,7 @@ final class Http2 extends VertxHttpClientFactory {
 
         @Override
         protected void initEngine(SSLEngine engine) {
-            // It is as it should be.
+            // Nothing to configure.
         }
 
         @Override

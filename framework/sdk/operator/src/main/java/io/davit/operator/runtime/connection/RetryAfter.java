@@ -22,11 +22,11 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Does not repeat a request before the time that a response 429 or 5xx names in {@code Retry-After}. fabric8 reads the header, but retries after
- * its own backoff.
+ * Honors the {@code Retry-After} header of 429 and 5xx responses. fabric8 reads the header, but retries after its own
+ * backoff.
  *
- * <p>A delay within the request's timeout is waited out. After a longer one the request fails at once, and so do its repetitions until the delay is
- * over.
+ * <p>A delay within the request timeout is waited out. With a longer one the request fails immediately, as do its
+ * retries until the delay has passed.
  *
  * @see <a href="https://www.rfc-editor.org/rfc/rfc9110#name-retry-after">RFC 9110</a>
  */

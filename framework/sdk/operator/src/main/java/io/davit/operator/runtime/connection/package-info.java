@@ -1,4 +1,4 @@
-/** How clients reach an API server: over one connection for all requests and watches, where the server offers HTTP/2. */
+/** The client transport: one connection for all requests and watches if the API server supports HTTP/2. */
 @NullMarked
 package io.davit.operator.runtime.connection;
 

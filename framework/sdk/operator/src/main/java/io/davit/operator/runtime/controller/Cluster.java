@@ -13,56 +13,57 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** What a {@link Controller} has of one cluster. */
+/** A {@link Controller}'s access to one cluster. */
 public interface Cluster {
 
-    /** For writes, and for reads that must not be from memory. Its writes fail while another replica is the leader. */
+    /** Returns the client for writes and uncached reads. Its writes fail unless this replica is the leader. */
     KubernetesClient client();
 
-    /** The same with the account that all controllers share, for watches that several of them use. */
+    /** Returns the client with the credentials that all controllers share, for shared watches. */
     KubernetesClient commonClient();
 
-    /** Requests that the client has no method for. */
+    /** Returns the client for requests that fabric8 does not offer. */
     ApiClient api();
 
     EventRecorder events();
 
-    /** Where the controller reports to, beside what is counted of each. */
+    /** Returns the registries for the controller's own metrics and observations. */
     Telemetry telemetry();
 
-    /** The present time, which tests move. */
+    /** Returns the current time, which tests can advance. */
     Instant now();
 
     /**
-     * Watches all objects of a kind; controllers and operators share the watch. Its objects are shared, too: change copies.
+     * Watches all objects of a kind through a shared informer. The cached objects are shared too, so modify only
+     * copies.
      *
-     * <p>For an object that its class cannot hold, {@link Watched#get} throws, and lists have a {@linkplain io.davit.operator.runtime.api.Unreadable
-     * placeholder}.
+     * <p>For an object that cannot be deserialized, {@link Watched#get} throws and lists contain a {@linkplain
+     * io.davit.operator.runtime.api.Unreadable placeholder}.
      *
-     * @param key what a change of an object concerns; null for nothing
+     * @param key maps a changed object to the key to enqueue, or to null for none
      */
     <T extends HasMetadata> Watched<T> watch(Class<T> kind, Function<T, @Nullable Key> key);
 
-    /** The same, where a change concerns any number of keys. */
+    /** Like {@code watch}, but maps a changed object to any number of keys. */
     <T extends HasMetadata> Watched<T> watchAll(Class<T> kind, Function<T, Collection<Key>> keys);
 
     /**
-     * The watch of a kind, where objects can also be {@linkplain Watched#find found} by an index. Its changes concern nothing.
+     * Returns the cache of a kind with an index for {@linkplain Watched#find lookups}. Its changes enqueue nothing.
      *
-     * @param keys under which an object is found
+     * @param keys the index function
      */
     <T extends HasMetadata> Watched<T> indexed(Class<T> kind, String index, Function<T, List<String>> keys);
 
     /**
-     * Watches only some objects of a kind.
+     * Watches the objects of a kind that match a field selector.
      *
-     * @param fields a field selector that the API server knows, such as {@code metadata.name=default}
+     * @param fields a field selector that the API server supports, such as {@code metadata.name=default}
      */
     <T extends HasMetadata> Watched<T> watchSelected(Class<T> kind, String fields, Function<T, @Nullable Key> key);
 
-    /** Has this closed when the application stops. */
+    /** Registers a resource to close on shutdown. */
     void onStop(AutoCloseable resource);
 
-    /** Has a key reconciled although nothing that is watched changed. */
+    /** Enqueues a key without a watch event. */
     void wake(Key key);
 }

@@ -5,9 +5,9 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * A bean that brings something to its desired state whenever one of the objects that it watches changes.
+ * A low-level controller bean in the style of client-go: it reconciles a key whenever a watched object changes.
  *
- * <p>It shares watches, queue, leadership and metrics with the application's annotated operators.
+ * <p>It shares informers, workers, leader election and metrics with the application's annotated operators.
  *
  * <pre>{@code
  * @Component
@@ -31,25 +31,26 @@ import java.util.Optional;
  */
 public interface Controller {
 
-    /** Names it in metrics, logs and Events. */
+    /** Returns the name used in metrics, logs and Events. */
     String name();
 
-    /** Says what to watch, once for each cluster, and returns what to do about a key. */
+    /** Registers the watches and returns the reconcile function. Called once per cluster. */
     Reconcile start(Cluster cluster);
 
     /**
-     * Called for a key when something that concerns it changed; never twice at once for one key.
+     * The reconcile function. It is never called concurrently for the same key.
      *
-     * <p>It looks at the present state, not at the change. What it throws is tried again with growing pauses.
+     * <p>It is level-triggered: it reads the current state, not the event. If it throws, the key is retried with
+     * exponential backoff.
      */
     interface Reconcile {
         Next reconcile(Key key) throws Exception;
     }
 
     /**
-     * When to look at the key again.
+     * When to requeue the key.
      *
-     * @param after empty: when something changes
+     * @param after the delay, or empty to wait for the next change
      */
     record Next(Optional<Duration> after) {
 
@@ -59,7 +60,7 @@ public interface Controller {
             return CHANGE;
         }
 
-        /** After this time, or when something changes. */
+        /** Requeues after the given delay, or earlier if something changes. */
         public static Next after(Duration time) {
             return new Next(Optional.of(time));
         }

@@ -17,7 +17,7 @@ import java.time.Instant;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Calls a controller for keys that were woken, and again later for those that failed or asked for it. */
+/** Calls a controller for enqueued keys, and requeues those that fail or request it. */
 final class ControllerLoop implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(ControllerLoop.class);
@@ -53,7 +53,7 @@ final class ControllerLoop implements AutoCloseable {
         loop.wake(key);
     }
 
-    /** Whether no key is being reconciled, waits or is due. */
+    /** Returns whether no key is being reconciled, queued or due. */
     boolean isQuiet() {
         return loop.isQuiet() && !alarms.isDue();
     }

@@ -42,10 +42,10 @@ public final class RunningController implements Cluster, AutoCloseable {
     private volatile boolean started;
 
     /**
-     * Lets the controller say what it watches; nothing is watched yet.
+     * Lets the controller register its watches, without starting them.
      *
-     * @param client the controller's own
-     * @param common the client of everything that controllers share
+     * @param client the controller's own client
+     * @param common the client that all controllers share
      */
     public RunningController(Controller controller, KubernetesClient client, KubernetesClient common, Shared shared) {
         this.name = controller.name();
@@ -61,7 +61,7 @@ public final class RunningController implements Cluster, AutoCloseable {
         return name;
     }
 
-    /** Starts the watches, and has everything reconciled that is there. */
+    /** Starts the watches and enqueues the keys of all existing objects. */
     public void start(Duration timeout) {
         shared.watches().start(watched, timeout);
         started = true;

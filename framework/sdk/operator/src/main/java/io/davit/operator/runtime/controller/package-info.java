@@ -1,4 +1,7 @@
-/** Controllers that decide by themselves, for what annotated methods cannot say: they reconcile keys, not resources of one kind. */
+/**
+ * Low-level controllers for logic that annotated methods cannot express. They reconcile arbitrary keys rather than
+ * resources of one kind.
+ */
 @NullMarked
 package io.davit.operator.runtime.controller;
 

@@ -10,12 +10,13 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Which resources a server has.
+ * The API resources that a server offers.
  *
- * @param resources each once, in the version that the server prefers
- * @param failed groups that could not be read, with the reason
- * @param allVersions each resource in every version that is served
- * @see <a href="https://kubernetes.io/docs/concepts/overview/kubernetes-api/#aggregated-discovery">Aggregated discovery</a>
+ * @param resources each resource in its preferred version
+ * @param failed the groups whose discovery failed, with the reason
+ * @param allVersions each resource in every served version
+ * @see <a href="https://kubernetes.io/docs/concepts/overview/kubernetes-api/#aggregated-discovery">Aggregated
+ *     discovery</a>
  */
 public record Discovery(List<ServerResource> resources, Map<String, String> failed, List<ServerResource> allVersions) {
 
@@ -23,7 +24,7 @@ public record Discovery(List<ServerResource> resources, Map<String, String> fail
     public static final String ACCEPT = "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList,"
             + "application/json;g=apidiscovery.k8s.io;v=v2beta1;as=APIGroupDiscoveryList,application/json";
 
-    /** One whose resources are each served in one version. */
+    /** Creates a result in which each resource has one version. */
     public Discovery(List<ServerResource> resources, Map<String, String> failed) {
         this(resources, failed, resources);
     }
@@ -73,7 +74,7 @@ public record Discovery(List<ServerResource> resources, Map<String, String> fail
                 verbs);
     }
 
-    /** Those whose objects can be watched and deleted one by one. */
+    /** Returns the resources that can be watched and whose objects can be deleted individually. */
     public List<ServerResource> deletable() {
         List<ServerResource> deletable = new ArrayList<>(resources);
         deletable.removeIf(resource -> !resource.can("delete", "list", "watch"));

@@ -5,10 +5,10 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A resource as discovery tells it.
+ * An API resource as reported by discovery.
  *
  * @param group empty for the core group
- * @param version the one that the server prefers
+ * @param version the preferred version
  * @param plural such as {@code deployments}
  */
 public record ServerResource(
@@ -23,7 +23,7 @@ public record ServerResource(
         return plural + "." + group;
     }
 
-    /** The path of all objects, in the namespace or, if it is null, in all. */
+    /** Returns the collection path for a namespace, or for all namespaces if it is null. */
     public String path(@Nullable String namespace) {
         String root = group.isEmpty() ? "/api/" + version : "/apis/" + group + "/" + version;
         return root + (namespace != null && namespaced ? "/namespaces/" + PathSegment.of(namespace) : "") + "/"

@@ -1,4 +1,4 @@
-/** Which resources a server has, whether a class exists for them or not. */
+/** API discovery, including resources that have no Java class. */
 @NullMarked
 package io.davit.operator.runtime.discovery;
 

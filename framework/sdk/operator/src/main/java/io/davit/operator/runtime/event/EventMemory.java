@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
-/** Remembers what was said about which resource, so that nothing is said too often. */
+/** Deduplicates and rate-limits Events per resource, like client-go's {@code EventCorrelator}. */
 final class EventMemory {
 
     private static final int MOST_REMEMBERED = 4096;
@@ -28,12 +28,14 @@ final class EventMemory {
         this.clock = clock;
     }
 
-    /** Tells Events of this process from those of others. */
+    /** Returns an ID that distinguishes this process's Events from those of others. */
     String instance() {
         return instance;
     }
 
-    /** A namespace is terminating, and takes no Events. There may soon be another of its name. */
+    /**
+     * Records that a namespace is terminating and rejects Events. A namespace with the same name may be created soon.
+     */
     synchronized void close(String namespace) {
         closed.put(namespace, clock.now().plus(CLOSED));
     }
@@ -46,7 +48,7 @@ final class EventMemory {
 
     private record Budget(double tokens, Instant at) {}
 
-    /** How often it has been said with this time; empty if it is too soon to say it again. */
+    /** Counts an occurrence and returns its series, or empty if it is rate-limited. */
     synchronized Optional<Series> next(String uid, String message) {
         Instant now = clock.now();
         String key = uid + " " + message;
@@ -64,7 +66,7 @@ final class EventMemory {
         return Optional.of(counted);
     }
 
-    /** Later than all before, so that it names an Event, and names are in the order of time. */
+    /** Returns a strictly increasing timestamp, so that Event names are unique and sort by time. */
     private Instant unique(Instant now) {
         latest = now.isAfter(latest) ? now : latest.plusNanos(1);
         return latest;

@@ -5,8 +5,8 @@ import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends one Event after the other, so that they arrive in their order and leave the server to more important requests. What comes while a thousand
- * wait is dropped, as client-go does.
+ * Sends Events sequentially, which preserves their order and limits the load on the API server. New Events are dropped
+ * while 1,000 are queued, as in client-go.
  */
 final class EventQueue {
 

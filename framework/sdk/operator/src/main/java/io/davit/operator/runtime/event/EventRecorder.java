@@ -19,10 +19,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Records Events about resources. The same one again raises its count instead of adding another; a resource about which too much is said is
- * left alone for a while, as client-go does.
- */
+/** Records Events. As in client-go, a repeated Event increments its count, and Events are rate-limited per resource. */
 public final class EventRecorder {
 
     private static final Logger LOG = LoggerFactory.getLogger(EventRecorder.class);
@@ -44,12 +41,12 @@ public final class EventRecorder {
         this.queue = queue;
     }
 
-    /** The same as another user: both remember together what was said, and send one Event after the other. */
+    /** Returns a recorder that uses another client but shares this one's correlator and queue. */
     public EventRecorder through(ApiClient other) {
         return new EventRecorder(other, said, queue);
     }
 
-    /** What kind of news an Event is. */
+    /** The Event type. */
     public enum Type {
         Normal,
         Warning
@@ -60,7 +57,10 @@ public final class EventRecorder {
         record(about.getMetadata().getUid(), about, operator, type, reason, message);
     }
 
-    /** Records an Event that counts against a limit of its reason alone, so that it never displaces other Events of the resource. */
+    /**
+     * Records an Event with a separate rate limit for its reason, so that it never displaces the resource's other
+     * Events.
+     */
     public void recordApart(HasMetadata about, String operator, Type type, String reason, String message) {
         record(about.getMetadata().getUid() + "/" + reason, about, operator, type, reason, message);
     }
@@ -113,7 +113,7 @@ public final class EventRecorder {
         return (object.length() <= room ? object : object.substring(0, room).replaceFirst("[.-]+$", "")) + suffix;
     }
 
-    /** A new one is created, which is far less work for the server than to apply it. */
+    /** Uses create for a new Event, which is much cheaper for the API server than apply. */
     private void send(Event event) {
         String namespace = event.getMetadata().getNamespace();
         if (said.isClosed(namespace)) {
@@ -139,7 +139,7 @@ public final class EventRecorder {
                         .anyMatch(cause -> "NamespaceTerminating".equals(cause.getReason()));
     }
 
-    /** Raises the count of an Event that is there; false if it is gone. */
+    /** Increments the count of an existing Event, and returns false if it no longer exists. */
     private boolean isCounted(Event event) {
         ObjectNode patch = JsonNodeFactory.instance
                 .objectNode()

@@ -1,4 +1,4 @@
-/** Events that tell in the cluster what an operator did and why. */
+/** Kubernetes Events that report what an operator did and why. */
 @NullMarked
 package io.davit.operator.runtime.event;
 

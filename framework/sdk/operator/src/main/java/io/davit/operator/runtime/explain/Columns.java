@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Text in columns that are as wide as they need to be. Each line has as many cells. */
+/** Formats text in aligned columns. All rows must have the same number of cells. */
 public final class Columns {
 
     private static final String GAP = "   ";

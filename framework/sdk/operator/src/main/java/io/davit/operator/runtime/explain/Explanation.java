@@ -8,14 +8,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one reconcile of a resource did, and why.
+ * A record of what one reconciliation did, and why.
  *
  * @param resource such as {@code WebPage default/hello}
  * @param trigger such as {@code ConfigMap default/hello changed}
- * @param observed what methods were given beside the resource: the name of the method that gives it, and the object
- * @param actions what was written, in order
- * @param waitingFor why the resource is not ready
- * @param next when the next reconcile comes if nothing changes
+ * @param observed the arguments other than the resource, by the name of the method that provided them
+ * @param actions the writes, in order
+ * @param waitingFor the reasons why the resource is not ready
+ * @param next the time of the next scheduled reconciliation
  */
 public record Explanation(
         String resource,

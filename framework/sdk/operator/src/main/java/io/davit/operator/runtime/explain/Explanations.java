@@ -5,7 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** The last reconcile of each resource of an operator; of very many resources the latest ones. */
+/** Stores the last reconciliation of each of an operator's resources, evicting the oldest if there are too many. */
 public final class Explanations {
 
     private static final int MOST = 10_000;

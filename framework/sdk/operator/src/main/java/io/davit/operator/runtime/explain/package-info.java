@@ -1,4 +1,4 @@
-/** Answers "why?": what triggered the last reconcile of a resource, what was decided, and what is waited for. */
+/** Explains a resource's last reconciliation: its trigger, its writes, and what it is waiting for. */
 @NullMarked
 package io.davit.operator.runtime.explain;
 

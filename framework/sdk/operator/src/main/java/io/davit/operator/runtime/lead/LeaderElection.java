@@ -19,10 +19,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Holds a Lease, or waits for it, until closed.
+ * Lease-based leader election, which runs until it is closed.
  *
- * <p>Time is measured here, by a clock that nobody sets, from when a renewal was seen: replicas whose clocks differ never lead together. A
- * leader that was paused or cut off knows by itself that it no longer leads, and leads again once it gets the Lease back.
+ * <p>Expiry is measured with a local monotonic clock from when a renewal was observed, so clock skew never produces two
+ * leaders. A leader that was paused or partitioned steps down by itself, and leads again once it reacquires the Lease.
  *
  * @see <a href="https://kubernetes.io/docs/concepts/architecture/leases/">Leases</a>
  */
@@ -74,7 +74,7 @@ public final class LeaderElection implements Leadership {
         this.watchdog = Thread.ofPlatform().daemon().name("leader-deadline").unstarted(this::watchDeadline);
     }
 
-    /** A renewal without an answer must leave time for another one. */
+    /** Shortens the request timeout, so that a hung renewal leaves time for another attempt. */
     private static KubernetesClient impatient(KubernetesClient client, LeaseTimes times) {
         RequestConfig config = new RequestConfigBuilder()
                 .withRequestTimeout(
@@ -92,13 +92,13 @@ public final class LeaderElection implements Leadership {
         watchdog.start();
     }
 
-    /** Whether this replica may act, now. */
+    /** Returns whether this replica is currently the leader. */
     @Override
     public boolean isLeading() {
         return leading && nanos.getAsLong() - renewedAt < times.renewDeadline().toNanos();
     }
 
-    /** Stops, and gives the Lease to whoever asks next. */
+    /** Stops the election and releases the Lease. */
     @Override
     public void close() {
         closed = true;
@@ -148,7 +148,7 @@ public final class LeaderElection implements Leadership {
         }
     }
 
-    /** One try to get the Lease or to renew it. */
+    /** Makes one attempt to acquire or renew the Lease. */
     void tryOnce() {
         long began = nanos.getAsLong();
         try {
@@ -168,7 +168,7 @@ public final class LeaderElection implements Leadership {
 
     private boolean acquireOrRenew() {
         Lease lease = client.leases().inNamespace(namespace).withName(name).get();
-        // Not earlier: this process may have been paused since it asked.
+        // Read the clock after the response, because the process may have been paused since the request.
         long now = nanos.getAsLong();
         if (lease == null) {
             client.resource(lease(null)).create();

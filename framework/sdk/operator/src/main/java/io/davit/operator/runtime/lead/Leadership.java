@@ -1,17 +1,17 @@
 package io.davit.operator.runtime.lead;
 
-/** Whether this replica is the one that acts. */
+/** Reports whether this replica is the leader. */
 public interface Leadership extends AutoCloseable {
 
     void start();
 
-    /** Asked before each write. */
+    /** Checked before each write. */
     boolean isLeading();
 
     @Override
     void close();
 
-    /** For an operator with one replica: it always leads. */
+    /** Returns an instance that always leads, for when leader election is disabled. */
     static Leadership alone(Runnable onStart) {
         return new Leadership() {
             private volatile boolean started;

@@ -3,11 +3,11 @@ package io.davit.operator.runtime.lead;
 import java.time.Duration;
 
 /**
- * The times of a leader election, as Kubernetes' own components have them.
+ * Leader election timing, as in client-go.
  *
- * @param lease how long others wait for a leader that no longer renews
- * @param renewDeadline how long a leader acts without a renewal
- * @param retry the pause between two tries
+ * @param lease how long other replicas wait before they take over a Lease that is not renewed
+ * @param renewDeadline how long a leader continues without a successful renewal
+ * @param retry the interval between attempts
  */
 public record LeaseTimes(Duration lease, Duration renewDeadline, Duration retry) {
 

@@ -1,6 +1,6 @@
 package io.davit.operator.runtime.lead;
 
-/** A write was not sent, or work not begun, since another replica of the operator may be the leader by now. */
+/** Thrown instead of sending a write or starting work when this replica is not the leader. */
 public final class NotLeadingException extends RuntimeException {
 
     private static final long serialVersionUID = 1;

@@ -1,4 +1,4 @@
-/** Which replica of an operator acts. */
+/** Leader election among an operator's replicas. */
 @NullMarked
 package io.davit.operator.runtime.lead;
 

@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/** A port of the node that a container takes for itself. */
+/** A container's {@code hostPort}. */
 public record HostPort(String address, String protocol, int port) {
 
     private static final String ANY = "0.0.0.0";
 
-    /** Those of the containers that run together. */
+    /** Returns the host ports of the pod's containers that run concurrently. */
     public static List<HostPort> of(PodSpec pod) {
         Stream<Container> sidecars =
                 pod.getInitContainers().stream().filter(each -> "Always".equals(each.getRestartPolicy()));
@@ -31,7 +31,7 @@ public record HostPort(String address, String protocol, int port) {
                 port.getHostPort());
     }
 
-    /** Whether not both can be had on one node. */
+    /** Returns whether the two ports conflict on one node. */
     public boolean collides(HostPort other) {
         return port == other.port
                 && protocol.equals(other.protocol)

@@ -11,7 +11,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether a node is one that a pod selects.
+ * Matches nodes against a pod's node selector and node affinity.
  *
  * @see <a href="https://kubernetes.io/docs/concepts/scheduling-eviction/assign-pod-node/">Assigning pods to nodes</a>
  */
@@ -19,7 +19,7 @@ public final class Nodes {
 
     private Nodes() {}
 
-    /** Whether the pod's {@code nodeSelector} and what its node affinity requires allow the node. */
+    /** Returns whether the node satisfies the pod's {@code nodeSelector} and required node affinity. */
     public static boolean allow(PodSpec pod, Node node) {
         return labels(node)
                         .entrySet()
@@ -30,7 +30,7 @@ public final class Nodes {
                         .orElse(true);
     }
 
-    /** The terms of which one must match; empty if there is no such affinity. */
+    /** Returns the terms of the required node affinity, of which one must match, or empty if there is none. */
     public static Optional<List<NodeSelectorTerm>> required(PodSpec pod) {
         return Optional.ofNullable(pod.getAffinity())
                 .map(affinity -> affinity.getNodeAffinity())
@@ -38,7 +38,7 @@ public final class Nodes {
                 .map(selector -> selector.getNodeSelectorTerms());
     }
 
-    /** Whether all that a term asks for is so. One that asks for nothing matches no node. */
+    /** Returns whether the node meets all requirements of a term. An empty term matches no node. */
     public static boolean matches(NodeSelectorTerm term, Node node) {
         List<NodeSelectorRequirement> expressions = term.getMatchExpressions();
         List<NodeSelectorRequirement> fields = term.getMatchFields();

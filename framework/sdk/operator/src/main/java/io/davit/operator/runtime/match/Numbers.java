@@ -2,12 +2,12 @@ package io.davit.operator.runtime.match;
 
 import java.util.function.IntPredicate;
 
-/** Whole numbers in the values of labels and taints. */
+/** Compares integers in label and taint values. */
 final class Numbers {
 
     private Numbers() {}
 
-    /** Whether both texts are whole numbers that compare like this. */
+    /** Returns whether both strings are integers and their comparison satisfies the predicate. */
     static boolean compare(String left, String right, IntPredicate holds) {
         try {
             return holds.test(Long.compare(Long.parseLong(left), Long.parseLong(right)));

@@ -11,12 +11,14 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a pod asks of its node: the sum of its containers, or the most that one of its init containers needs.
+ * Computes a pod's effective resource requests: the greater of the sum of its containers and its largest init
+ * container.
  *
- * <p>Amounts are whole numbers: thousandths of {@code cpu}, bytes, pieces.
+ * <p>Amounts are integers: millicores for {@code cpu}, otherwise bytes or counts.
  *
- * @see <a href="https://kubernetes.io/docs/concepts/workloads/pods/init-containers/#resource-sharing-within-containers">Resource sharing within
- *     containers</a>
+ * @see <a
+ *     href="https://kubernetes.io/docs/concepts/workloads/pods/init-containers/#resource-sharing-within-containers">Resource
+ *     sharing within containers</a>
  */
 public final class Requests {
 
@@ -27,7 +29,9 @@ public final class Requests {
 
     private Requests() {}
 
-    /** @param missing what a container counts as that does not name a resource */
+    /**
+     * @param missing the defaults for containers that do not request a resource
+     */
     public static Map<String, Long> of(PodSpec pod, Map<String, Long> missing) {
         Map<String, Long> wholePod = amounts(pod.getResources());
         Map<String, Long> unnamed = new TreeMap<>(missing);
@@ -62,7 +66,7 @@ public final class Requests {
         return amounts(resources == null ? null : resources.getRequests());
     }
 
-    /** The same for amounts of any kind, such as what a node has to give. */
+    /** Converts quantities, such as a node's allocatable resources, to the same units. */
     public static Map<String, Long> amounts(@Nullable Map<String, Quantity> quantities) {
         Map<String, Long> amounts = new TreeMap<>();
         if (quantities != null) {

@@ -9,19 +9,19 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Index keys under which selectors and the objects that they match find each other, without a look at everything in their namespace.
- * What is found still has to be matched: a selector stands under one of the labels that it demands.
+ * Index keys for finding the objects that match a selector, and vice versa, without scanning a namespace. Results are
+ * only candidates and must still be matched, because a selector is indexed by just one of its labels.
  */
 public final class SelectorKeys {
 
     private SelectorKeys() {}
 
-    /** The key of a selector, under which the objects are that it may match. */
+    /** Returns the key under which a selector's candidate objects are indexed. */
     public static String ofSelector(String namespace, @Nullable Map<String, String> matchLabels) {
         return keys(namespace, matchLabels).max(Comparator.naturalOrder()).orElse(namespace);
     }
 
-    /** The keys of an object's labels, under which all selectors are that may match it. */
+    /** Returns the keys under which all selectors that may match these labels are indexed. */
     public static List<String> ofLabels(String namespace, @Nullable Map<String, String> labels) {
         List<String> keys = new ArrayList<>();
         keys.add(namespace);
@@ -29,7 +29,7 @@ public final class SelectorKeys {
         return keys;
     }
 
-    /** The same for an object with its labels. */
+    /** Returns the keys for an object's namespace and labels. */
     public static List<String> ofObject(HasMetadata object) {
         return ofLabels(
                 object.getMetadata().getNamespace(), object.getMetadata().getLabels());

@@ -6,7 +6,10 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Whether labels match a selector as objects have it in their spec. An empty selector matches everything, none at all matches nothing. */
+/**
+ * Matches labels against a {@code LabelSelector}. An empty selector matches everything, and a null selector matches
+ * nothing.
+ */
 public final class Selectors {
 
     private Selectors() {}

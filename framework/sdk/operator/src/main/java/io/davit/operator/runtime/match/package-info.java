@@ -1,4 +1,4 @@
-/** Whether objects and nodes are what selectors, affinities, taints and requests ask for. */
+/** Matching of label selectors, node affinity, taints and resource requests. */
 @NullMarked
 package io.davit.operator.runtime.match;
 

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 
-/** Gauges that go with what they show: a cluster that is connected anew has its own. */
+/** Gauges that are unregistered on close, so that a reconnected cluster can register its own. */
 public final class Gauges implements AutoCloseable {
 
     private final MeterRegistry registry;

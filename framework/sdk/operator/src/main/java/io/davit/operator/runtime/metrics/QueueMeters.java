@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 
-/** One queue of reconciles in numbers. */
+/** The metrics of one work queue. */
 public final class QueueMeters implements AutoCloseable {
 
     /** From 10 ns to 10 s, as client-go has them. */
@@ -26,13 +26,13 @@ public final class QueueMeters implements AutoCloseable {
     private final Timer work;
     private final Gauges gauges;
 
-    /** A queue as it is now. */
+    /** The current state of a queue. */
     public interface Queue {
 
-        /** How many keys wait. */
+        /** Returns the queue depth. */
         int waiting();
 
-        /** For each key that is worked on, since when in {@link System#nanoTime}. */
+        /** Returns the start time of each key in progress, in {@link System#nanoTime}. */
         long[] running();
     }
 

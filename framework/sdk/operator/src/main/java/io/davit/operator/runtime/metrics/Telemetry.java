@@ -6,9 +6,9 @@ import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import io.micrometer.observation.ObservationRegistry;
 
 /**
- * Where the operators of a cluster report to.
+ * The metric and observation registries of a cluster's operators.
  *
- * @param tags of every meter; with several clusters, which one it is about
+ * @param tags added to every meter; they identify the cluster if there are several
  */
 public record Telemetry(ObservationRegistry observations, MeterRegistry meters, Tags tags) {
 
@@ -16,12 +16,12 @@ public record Telemetry(ObservationRegistry observations, MeterRegistry meters, 
         this(observations, meters, Tags.empty());
     }
 
-    /** Nobody wants to know. */
+    /** Returns an instance that records nothing. */
     public static Telemetry none() {
         return new Telemetry(ObservationRegistry.NOOP, new CompositeMeterRegistry());
     }
 
-    /** For one of several clusters. */
+    /** Returns a copy tagged with the cluster's name. */
     public Telemetry of(String cluster) {
         return new Telemetry(observations, meters, tags.and("cluster", cluster));
     }

@@ -1,4 +1,4 @@
-/** What operators count and time, under the names of client-go and controller-runtime. */
+/** Operator metrics, named as in client-go and controller-runtime. */
 @NullMarked
 package io.davit.operator.runtime.metrics;
 

@@ -21,10 +21,10 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Finds what a method is given for its parameters, or why it cannot be called yet. */
+/** Resolves a method's arguments, or reports why it cannot be called yet. */
 final class Arguments {
 
-    /** A method cannot be called yet; the problem is the first cause. */
+    /** Thrown if a method cannot be called yet. The problem is the root cause. */
     static final class NotYet extends Exception {
 
         private static final long serialVersionUID = 1;
@@ -48,8 +48,8 @@ final class Arguments {
     private final Function<String, List<?>> present;
 
     /**
-     * @param results of the methods that ran, by name
-     * @param present what a method made before, and is there now
+     * @param results the results of the methods that have run, by name
+     * @param present looks up a method's previous result
      */
     Arguments(
             ApiClient api,
@@ -93,7 +93,7 @@ final class Arguments {
         return true;
     }
 
-    /** The same arguments for a method in the background. */
+    /** Returns the arguments with the progress callback of a background method filled in. */
     static Object[] with(Step step, Object[] arguments, Progress<Object> progress) {
         Object[] renewed = arguments.clone();
         for (int i = 0; i < renewed.length; i++) {
@@ -104,7 +104,7 @@ final class Arguments {
         return renewed;
     }
 
-    /** The same arguments after the method's own result has become this. */
+    /** Returns the arguments with the method's previous result replaced. */
     static Object[] withPrevious(Step step, Object[] arguments, List<HasMetadata> previous) {
         List<HasMetadata> sorted = previous.stream().sorted(Watched.BY_NAME).toList();
         Object[] renewed = arguments.clone();
@@ -180,7 +180,7 @@ final class Arguments {
         return new Problem(step.name(), Severity.WAITING, reason, message);
     }
 
-    /** What the methods were given, for an explanation. */
+    /** Describes an argument for an explanation. */
     static @Nullable String describe(Object argument) {
         return switch (argument) {
             case HasMetadata object ->

@@ -17,7 +17,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** The {@code @External} methods that take longer than a reconcile may. Each runs once at a time for a resource. */
+/**
+ * Runs long-running {@code @External} methods in the background, with at most one call per method and resource at a
+ * time.
+ */
 final class BackgroundWork {
 
     private static final Duration PATIENCE = Duration.ofSeconds(5);
@@ -30,22 +33,24 @@ final class BackgroundWork {
     private BiConsumer<Key, String> news = (resource, reason) -> {};
     private volatile boolean closed;
 
-    /** @param listener gets the resource that is to be reconciled, and why */
+    /**
+     * @param listener receives the resource to enqueue and the reason
+     */
     void onNews(BiConsumer<Key, String> listener) {
         news = listener;
     }
 
     /**
-     * Begins with the work, unless it is going on, and stays for a moment: what ends at once needs no second reconcile.
+     * Starts the task unless it is running, then waits briefly, so that a fast task needs no second reconciliation.
      *
-     * @throws NotLeadingException after {@link #endAll}, also for a reconcile that was under way then
+     * @throws NotLeadingException after {@link #endAll}, even for a reconciliation that was already in progress
      */
     void start(Key resource, Step step, Methods methods, Object[] arguments, Instant now) {
         Id id = new Id(resource, step.name());
         Work work = works.get(id);
         if (work == null) {
             work = new Work(id, step.external().endless(), ExternalResults.given(arguments), now);
-            works.put(id, work); // before the look at closed: endAll sets that before it looks at the works
+            works.put(id, work); // before reading closed: endAll sets it before it reads the tasks
             if (closed) {
                 works.remove(id, work);
                 throw new NotLeadingException();
@@ -60,8 +65,8 @@ final class BackgroundWork {
     }
 
     /**
-     * The result of a work that has ended, once. What it threw is thrown here, and the next reconcile may start it again. One that was interrupted
-     * has none.
+     * Consumes the result of a finished task. Its exception is rethrown here, and the next reconciliation may restart
+     * it. An interrupted task has no result.
      */
     Optional<ExternalResults.Call> result(Key resource, Step step) throws Exception {
         Id id = new Id(resource, step.name());
@@ -79,14 +84,14 @@ final class BackgroundWork {
         return Optional.of(new ExternalResults.Call(work.given, work.soFar, work.started));
     }
 
-    /** What a work that goes on has reported last. */
+    /** Returns the last value that a running task reported. */
     Optional<Object> soFar(Key resource, String method) {
         return Optional.ofNullable(works.get(new Id(resource, method)))
                 .filter(work -> !work.interrupted)
                 .flatMap(work -> Optional.ofNullable(work.soFar));
     }
 
-    /** Endless work counts as done while what it reported last is known. */
+    /** An endless task counts as idle once its last report has been consumed. */
     boolean isQuiet() {
         return works.values().stream()
                 .allMatch(work -> work.endless && !work.ended && work.soFar != null && !work.untold.get());
@@ -96,7 +101,7 @@ final class BackgroundWork {
         return works.keySet().stream().anyMatch(id -> id.resource().equals(resource));
     }
 
-    /** Ends all work for a resource; false if some of it does not listen. */
+    /** Cancels all tasks of a resource, and returns false if any of them has not stopped. */
     boolean end(Key resource) {
         return end(
                 works.values().stream()
@@ -105,18 +110,18 @@ final class BackgroundWork {
                 PATIENCE);
     }
 
-    /** Lets work begin again after {@link #endAll}. */
+    /** Allows new tasks again after {@link #endAll}. */
     void open() {
         closed = false;
     }
 
-    /** Ends all work, and lets none begin. */
+    /** Cancels all tasks and rejects new ones. */
     void endAll() {
         closed = true;
         end(List.copyOf(works.values()), PATIENCE);
     }
 
-    /** The same without waiting, so that work that ignores the interrupt does not delay the interrupts of others. */
+    /** Interrupts all tasks without waiting, so that one that ignores the interrupt does not delay the others. */
     void interruptAll() {
         closed = true;
         end(List.copyOf(works.values()), Duration.ZERO);

@@ -18,7 +18,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The arguments of a {@code @Cleanup} method: what is left of the other methods' results. */
+/** Resolves the arguments of a {@code @Cleanup} method from whatever results still exist. */
 final class CleanupArguments<P extends HasMetadata> {
 
     private static final Logger LOG = LoggerFactory.getLogger(CleanupArguments.class);
@@ -64,7 +64,7 @@ final class CleanupArguments<P extends HasMetadata> {
                     ? objects
                     : List.of();
         } catch (Exception e) {
-            // A cleanup takes what can be had.
+            // Arguments of a cleanup are best effort.
             return List.of();
         }
     }

@@ -19,8 +19,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is left to do for a resource that is being deleted, or that no longer matches the operator's selector: the cleanup until it succeeds,
- * then the objects that garbage collection does not delete, then the finalizer.
+ * Finalizes a resource that is being deleted or no longer matches the operator's selector: retries the cleanup method
+ * until it succeeds, deletes the objects that garbage collection would not, and removes the finalizer.
  */
 final class Departure<P extends HasMetadata> {
 
@@ -34,7 +34,9 @@ final class Departure<P extends HasMetadata> {
         this.finalizer = finalizer;
     }
 
-    /** @param stays whether the resource itself stays, so that nobody collects what it owns */
+    /**
+     * @param stays whether the resource continues to exist, so that its dependents are not garbage collected
+     */
     Reconciled<P> run(P resource, boolean stays) {
         Key key = Key.of(resource);
         Now now = Now.at(operator.clock().now());
@@ -77,9 +79,10 @@ final class Departure<P extends HasMetadata> {
     }
 
     /**
-     * Deletes what is left of a resource that is gone without its finalizer having been respected.
+     * Deletes the leftovers of a resource that was removed without finalization.
      *
-     * <p>Objects that the operator never applied stay: they come from a backup, whose resource may be restored next.
+     * <p>Objects that the operator never applied are kept: they come from a backup, whose resource may be restored
+     * next.
      */
     void sweep(Key key) {
         operator.background().end(key);

@@ -29,7 +29,10 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The objects that {@code @Desired} methods return in one reconcile: applied one by one, and at the end pruned of those not returned. */
+/**
+ * Applies the objects that {@code @Desired} methods return in one reconciliation, then prunes those that were not
+ * returned.
+ */
 final class DesiredObjects<P extends HasMetadata> {
 
     private final OperatorParts<P> operator;
@@ -37,7 +40,7 @@ final class DesiredObjects<P extends HasMetadata> {
     private final List<Action> actions;
     private final Map<Step, List<HasMetadata>> returned = new LinkedHashMap<>();
 
-    /** The method that returned each object, as messages name both. */
+    /** The method that returned each object, both by their display names. */
     private final Map<String, String> claimants = new HashMap<>();
 
     /** Methods whose result may lack objects only because one of their arguments was unavailable. */
@@ -67,12 +70,13 @@ final class DesiredObjects<P extends HasMetadata> {
     }
 
     /**
-     * Calls the method and brings what it returns to the server.
+     * Calls the method and applies its result.
      *
-     * <p>A method that takes its own last result is called again after a change of it: only now can it say when, for instance, what it has just
-     * made is to be renewed.
+     * <p>A method that takes its previous result is called again after that result changes, so that it can, for
+     * example, schedule the renewal of what it has just created.
      *
-     * @param informed false if an argument is empty because its method failed or has not finished: then nothing of this method is pruned
+     * @param informed false if an argument is empty because its method failed or has not finished, in which case this
+     *     method's objects are not pruned
      */
     List<HasMetadata> apply(Step step, P owner, Object[] arguments, boolean informed) throws Exception {
         if (!informed) {
@@ -109,7 +113,7 @@ final class DesiredObjects<P extends HasMetadata> {
                                 ? object
                                 : applied(step, part, object, each.getKey(), owner, decidedFrom));
             } catch (Waiting e) {
-                // One name that is taken does not hold up the other objects of a list.
+                // A name conflict does not block the other objects in the list.
                 blocked = blocked == null ? e : blocked;
             }
         }
@@ -128,7 +132,7 @@ final class DesiredObjects<P extends HasMetadata> {
                         .toList());
     }
 
-    /** What the method returns, by the keys that the objects will have. */
+    /** Calls the method and returns its objects by their keys. */
     private Map<Key, HasMetadata> call(Step step, Part part, P owner, Object[] arguments) throws Exception {
         String method = operator.methods().describe(step);
         IdentityHashMap<HasMetadata, Integer> shared = shared(step, arguments);
@@ -168,7 +172,7 @@ final class DesiredObjects<P extends HasMetadata> {
                 .filter(present -> operator.marks().mayClaim(present, owner, part));
     }
 
-    /** Whether any of the objects that exist under these keys had to be marked as this method's. */
+    /** Adopts the existing objects with these keys, and returns whether any was changed. */
     private boolean claimAll(Step step, Part part, Map<Key, HasMetadata> desired, P owner) {
         int writes = actions.size();
         desired.forEach((key, object) ->
@@ -196,7 +200,10 @@ final class DesiredObjects<P extends HasMetadata> {
         return applied.object();
     }
 
-    /** Deletes, in reverse order, what methods that returned no longer name, and what earlier releases made. */
+    /**
+     * Deletes, in reverse order, the objects that successful methods no longer return and those left by earlier
+     * releases.
+     */
     void prune(P owner, Problems problems) {
         List<Step> steps = operator.plan().steps(Role.DESIRED).toList().reversed();
         List<Map.Entry<String, HasMetadata>> undesired = new ArrayList<>();
@@ -233,7 +240,7 @@ final class DesiredObjects<P extends HasMetadata> {
         }
     }
 
-    /** What the resource's readiness waits for. */
+    /** Returns the problems of awaited objects that are not ready. */
     List<Problem> unready() {
         List<Problem> unready = new ArrayList<>();
         returned.forEach((step, objects) -> {
@@ -248,7 +255,7 @@ final class DesiredObjects<P extends HasMetadata> {
         return unready;
     }
 
-    /** The method's own objects that it is given, with hashes that tell whether it changes them. */
+    /** Returns the cached objects among the arguments, with hashes to detect whether the method modifies them. */
     private static IdentityHashMap<HasMetadata, Integer> shared(Step step, Object[] arguments) {
         IdentityHashMap<HasMetadata, Integer> shared = new IdentityHashMap<>();
         for (int i = 0; i < arguments.length; i++) {

@@ -16,12 +16,15 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What {@code @External} methods returned last, so that they are called only when something changed or it is time again. */
+/**
+ * Caches the results of {@code @External} methods, so that they are called only when an argument changes or the resync
+ * interval elapses.
+ */
 final class ExternalResults {
 
     /**
-     * @param given what the method was given, as far as a difference matters
-     * @param value what it returned
+     * @param given the significant parts of the arguments
+     * @param value the result
      */
     record Call(List<Object> given, @Nullable Object value, Instant at) {}
 
@@ -39,7 +42,10 @@ final class ExternalResults {
         calls.remove(resource);
     }
 
-    /** What matters of arguments: the resource's spec, labels and annotations; other objects as they are; not the time. */
+    /**
+     * Returns the significant parts of the arguments: the resource's spec, labels and annotations, and other objects in
+     * full. The time is ignored.
+     */
     static List<Object> given(Object[] arguments) {
         List<Object> given = new ArrayList<>();
         if (arguments[0] instanceof CustomResource<?, ?> resource) {

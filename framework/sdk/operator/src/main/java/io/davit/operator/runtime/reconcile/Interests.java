@@ -12,9 +12,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which resources name which objects of others, by name or by labels.
+ * A reverse index from objects to the resources that reference them by name or by labels.
  *
- * <p>A resource registers before it looks at the objects: whatever changes after the look wakes it.
+ * <p>A resource registers before it reads the objects, so that any later change enqueues it.
  */
 final class Interests {
 
@@ -23,12 +23,12 @@ final class Interests {
     private final Map<String, Set<Key>> resources = new HashMap<>();
     private final Map<Key, String> topics = new HashMap<>();
 
-    /** The resource wants to know of the object with this name. */
+    /** Registers a reference by name. */
     void inObject(Key resource, Key object) {
         set(resource, "=" + object);
     }
 
-    /** The resource wants to know of the objects with these labels; one label is enough to be asked. */
+    /** Registers a reference by labels. Matching one of the labels is enough to enqueue the resource. */
     void inLabels(Key resource, Map<String, String> labels) {
         set(
                 resource,
@@ -48,7 +48,7 @@ final class Interests {
         }
     }
 
-    /** The resources that a changed object may concern: by its name, its labels and those that it had before. */
+    /** Returns the resources that may reference a changed object by its name, or by its old or new labels. */
     synchronized Set<Key> concernedBy(Change<?> change) {
         Set<Key> concerned = new HashSet<>();
         Stream.of(Stream.of(EVERYTHING, "=" + Key.of(change.object())), labels(change.before()), labels(change.after()))

@@ -19,7 +19,9 @@ public final class Methods {
     private final UnaryOperator<HasMetadata> copy;
     private final LeaderCalls asLeader;
 
-    /** @param type the bean's own class, whatever proxies there are around it */
+    /**
+     * @param type the bean's target class, without proxies
+     */
     public Methods(Class<?> type, Collection<Step> steps, Object bean) {
         this(type, steps, bean, UnaryOperator.identity(), new LeaderCalls(() -> true));
     }
@@ -36,7 +38,10 @@ public final class Methods {
         steps.forEach(step -> step.method().setAccessible(true));
     }
 
-    /** What the method returns. An exception or {@code OutOfMemoryError} is thrown as it is, any other error in an exception. */
+    /**
+     * Invokes the method. Exceptions and {@code OutOfMemoryError} propagate unchanged; other errors are wrapped in an
+     * exception.
+     */
     public @Nullable Object call(Step step, Object[] given) throws Exception {
         UnreadableObjects.reject(Arrays.asList(given));
         Object[] arguments = given.clone();
@@ -61,7 +66,7 @@ public final class Methods {
         }
     }
 
-    /** As messages name it: {@code WebPages.html}. */
+    /** Returns the method's name for messages, such as {@code WebPages.html}. */
     public String describe(Step step) {
         return type.getSimpleName() + "." + step.name();
     }

@@ -24,10 +24,10 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the reconciles of one operator in one cluster share.
+ * The state shared by all reconciliations of one operator in one cluster.
  *
- * @param namespaces to watch; empty for all
- * @param resources what the operator reconciles
+ * @param namespaces the namespaces to watch, or empty for all
+ * @param resources the cache of the reconciled resources
  */
 record OperatorParts<P extends HasMetadata>(
         OperatorPlan plan,
@@ -111,7 +111,7 @@ record OperatorParts<P extends HasMetadata>(
                 || HasMetadata.getFullResourceName(type).equals(HasMetadata.getFullResourceName(object.getClass()));
     }
 
-    /** Runs a method's part of a reconcile as an observation of its own. */
+    /** Runs a step of a reconciliation in its own observation. */
     void observe(Step step, Runnable part) {
         Observation.createNotStarted("controller.runtime.reconcile.method", observations)
                 .contextualName(plan.name() + " " + step.name())

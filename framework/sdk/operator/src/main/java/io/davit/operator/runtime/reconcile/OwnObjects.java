@@ -18,7 +18,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The objects that an operator made, found by their resource. */
+/** The caches of an operator's dependent objects, indexed by resource. */
 final class OwnObjects {
 
     private static final String RESOURCE = "resource";
@@ -41,7 +41,7 @@ final class OwnObjects {
                                 mayBeAnywhere(plan, type) ? Set.of() : namespaces)));
     }
 
-    /** Whether the operator makes objects of the kind in other namespaces than those of its resources. */
+    /** Returns whether the operator creates objects of the kind outside the namespaces of their resources. */
     private static boolean mayBeAnywhere(OperatorPlan plan, Class<?> type) {
         return !plan.namespaced()
                 || plan.steps(Role.DESIRED)
@@ -66,24 +66,24 @@ final class OwnObjects {
         return (Watched<T>) Objects.requireNonNull(watches.get(type), () -> "no watch of " + type);
     }
 
-    /** What the method made for the resource and is there now, sorted by name. */
+    /** Returns the existing objects that the method created for the resource, sorted by name. */
     List<? extends HasMetadata> of(Key resource, Step desired) {
         return of(resource, desired.gives().type().asSubclass(HasMetadata.class)).stream()
                 .filter(object -> marks.partOf(object).equals(desired.desired().value()))
                 .toList();
     }
 
-    /** Everything of a kind that was made for the resource. */
+    /** Returns the resource's dependents of one kind. */
     <T extends HasMetadata> List<T> of(Key resource, Class<T> type) {
         return of(type).find(RESOURCE, resource.toString());
     }
 
-    /** Everything that was made for the resource. */
+    /** Returns all dependents of the resource. */
     Stream<? extends HasMetadata> all(Key resource) {
         return watches.keySet().stream().flatMap(type -> of(resource, type.asSubclass(HasMetadata.class)).stream());
     }
 
-    /** The resources for which something exists. */
+    /** Returns the resources that have dependents. */
     Stream<Key> resources() {
         return watches.values().stream()
                 .flatMap(watched -> watched.all().stream())

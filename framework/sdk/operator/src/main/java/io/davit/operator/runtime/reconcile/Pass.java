@@ -24,9 +24,10 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One reconcile of a resource that exists: defaults and checks, then each method once, then what is no longer desired, then the status.
+ * One reconciliation of an existing resource: applies defaults, runs checks, calls each method, prunes undesired
+ * objects and writes the status.
  *
- * <p>A method that fails or waits leaves its objects as they are, and does not keep others from running.
+ * <p>A method that fails or waits leaves its objects unchanged and does not block independent methods.
  */
 final class Pass<P extends HasMetadata> {
 
@@ -45,7 +46,10 @@ final class Pass<P extends HasMetadata> {
     private final List<Condition> conditions = new ArrayList<>();
     private @Nullable Object status;
 
-    /** @param reportsConflicts whether a conflict is a problem of its method, instead of a reason to begin again */
+    /**
+     * @param reportsConflicts whether a conflict is reported as the method's failure instead of restarting the
+     *     reconciliation
+     */
     Pass(OperatorParts<P> operator, P resource, boolean reportsConflicts) {
         this.reportsConflicts = reportsConflicts;
         this.operator = operator;
@@ -176,7 +180,7 @@ final class Pass<P extends HasMetadata> {
         actions.add(new Action(step.name(), "called", operator.methods().describe(step), List.of()));
     }
 
-    /** A result is reported once before what has changed meanwhile leads to the next. */
+    /** A finished call's result is reported once before changed arguments start the next call. */
     private @Nullable Object background(
             Step step, Object[] arguments, List<Object> given, Optional<ExternalResults.Call> last) throws Exception {
         Optional<ExternalResults.Call> ended = operator.background().result(key, step);
@@ -226,7 +230,7 @@ final class Pass<P extends HasMetadata> {
         return DesiredObjects.returnedNull(operator.methods().describe(step));
     }
 
-    /** What a method gave before: its objects on the server, or its last result. */
+    /** Returns a method's previous result: its live objects, or its cached return value. */
     private List<?> present(String method) {
         Step step = operator.plan().steps().stream()
                 .filter(each -> each.name().equals(method))
@@ -259,7 +263,7 @@ final class Pass<P extends HasMetadata> {
                 .orElse(null);
     }
 
-    /** In one line: what was done. */
+    /** Summarizes the actions in one line. */
     static String summary(List<Action> actions) {
         return actions.stream()
                 .map(action -> action.verb() + " " + action.object()

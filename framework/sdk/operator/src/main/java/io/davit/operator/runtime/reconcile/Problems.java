@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What went wrong in one reconcile, and when to try again. */
+/** Collects the problems of one reconciliation and decides when to retry. */
 final class Problems {
 
     private static final Logger LOG = LoggerFactory.getLogger(Problems.class);
@@ -46,17 +46,17 @@ final class Problems {
         all.add(problem);
     }
 
-    /** Whether to try again without a change, with growing pauses. */
+    /** Returns whether to retry with backoff. */
     boolean retry() {
         return retry;
     }
 
-    /** After which time to try again, where somebody named one. */
+    /** Returns the explicit retry delay, if a method requested one. */
     Optional<Duration> retryAfter() {
         return Optional.ofNullable(retryAfter);
     }
 
-    /** Takes what a method, or the server's answer to its result, threw. */
+    /** Records an exception from a method or from applying its result. */
     Problem thrown(String method, Exception thrown) {
         Problem problem = switch (thrown) {
             case Arguments.NotYet notYet -> notYet.problem();
@@ -99,7 +99,7 @@ final class Problems {
                         method, Severity.FAILED, "Failed", cause.getClass().getSimpleName() + ": " + message(cause));
             }
         };
-        // Whatever waits for the same cause has nothing to add to it.
+        // Methods that wait for the same cause report it only once.
         if (!all.contains(problem)) {
             all.add(problem);
         }

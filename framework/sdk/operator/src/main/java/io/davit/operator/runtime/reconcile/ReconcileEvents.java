@@ -7,7 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Reconciles as Events, for resources that ask for them by an annotation. So kubectl and the console can show them, wherever the operator runs. */
+/**
+ * Records reconciliations as Events for resources that opt in with an annotation, so that kubectl and the console can
+ * show them wherever the operator runs.
+ */
 final class ReconcileEvents {
 
     private static final String ANNOTATION = "davit.io/explain";

@@ -10,12 +10,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one reconcile came to.
+ * The result of one reconciliation.
  *
  * @param written the resource, if it was written
- * @param alarm when somebody wants to be called again
- * @param retry whether to try again with growing pauses
- * @param retryAfter when to try again, where somebody said so
+ * @param alarm the time of a scheduled requeue
+ * @param retry whether to retry with backoff
+ * @param retryAfter the explicit retry delay, if any
  */
 record Reconciled<P extends HasMetadata>(
         @Nullable P written,

@@ -21,7 +21,7 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** The objects of others that the {@code @Related} methods of an operator name. */
+/** Resolves the objects that an operator's {@code @Related} methods reference. */
 final class RelatedObjects {
 
     private record Source(Watched<?> watched, Interests interests) {}
@@ -49,16 +49,16 @@ final class RelatedObjects {
                 .toList();
     }
 
-    /** What a method's result names. */
+    /** The result of resolving a reference. */
     sealed interface Found {
 
         record Objects(List<? extends HasMetadata> objects) implements Found {}
 
-        /** The reference leads nowhere. */
+        /** The referenced object does not exist. */
         record Missing(String object) implements Found {}
     }
 
-    /** Looks up what the method returned, and wakes the resource from now on when it changes. */
+    /** Resolves a method's references and registers the resource to be enqueued when they change. */
     Found find(Key resource, Step step, Object result, String method) {
         Source source = source(step);
         return switch (result) {

@@ -4,15 +4,15 @@ import io.davit.operator.runtime.status.Problem;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What a method's part of a reconcile came to. */
+/** The result of one method in a reconciliation. */
 sealed interface Result {
 
-    /** Objects that are on the server: one, none, or any number. */
+    /** Zero or more live objects. */
     record Objects(List<?> objects) implements Result {}
 
     /** What an {@code @External} method returned. */
     record Value(@Nullable Object value) implements Result {}
 
-    /** There is no result, and whoever takes it waits. */
+    /** No result. Methods that depend on it wait. */
     record None(Problem problem) implements Result {}
 }

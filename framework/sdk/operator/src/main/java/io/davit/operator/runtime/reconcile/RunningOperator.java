@@ -38,9 +38,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * An annotated operator in one cluster: reconciles a resource whenever something changes that concerns it, never twice at once.
+ * Runs an annotated operator against one cluster. It reconciles a resource whenever a relevant object changes, and
+ * never concurrently.
  *
- * <p>What the watches know is filled before the first reconcile.
+ * <p>The caches sync before the first reconciliation.
  */
 public final class RunningOperator<P extends HasMetadata> implements AutoCloseable {
 
@@ -49,7 +50,7 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
     /** After so many conflicts in a row, they are reported and retried with backoff. */
     private static final int MOST_CONFLICTS = 10;
 
-    /** Stands for the search for strays in the work queue; no object has an empty name. */
+    /** The work queue key for the scan for stray resources. No object has an empty name. */
     private static final Key STRAYS = new Key(null, "");
 
     private static final String START = "the operator started";
@@ -88,7 +89,7 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
         return explanations;
     }
 
-    /** What has to be known before the first reconcile. */
+    /** Returns the caches that must sync before the first reconciliation. */
     public Stream<Watched<?>> watches() {
         return Stream.of(
                         List.of(operator.resources()),
@@ -97,7 +98,7 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
                 .flatMap(Collection::stream);
     }
 
-    /** Begins with the resources that are there, once all watches have started. */
+    /** Enqueues the existing resources, once all caches have synced. */
     public void start() {
         LOG.info(
                 "{} is watching {}",
@@ -107,7 +108,7 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
         operator.resources().all().forEach(resource -> loop.addToBacklog(Key.of(resource)));
     }
 
-    /** Whether nothing is about to happen without a change from outside. */
+    /** Returns whether the operator is idle. */
     public boolean isQuiet() {
         return loop.isQuiet()
                 && operator.background().isQuiet()
@@ -119,7 +120,10 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
         return watches().allMatch(Watched::isHealthy);
     }
 
-    /** Looks after resources that were forgotten while no operator ran. Called when this replica begins to lead. */
+    /**
+     * Finalizes resources that left the watch while no operator was running. Called when this replica becomes the
+     * leader.
+     */
     public void adoptStrays() {
         try {
             new Strays<>(operator, finalizer)
@@ -132,12 +136,12 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
         }
     }
 
-    /** Lets work begin in the background. Called before the first reconcile as the leader. */
+    /** Allows background tasks. Called before the first reconciliation as the leader. */
     public void lead() {
         operator.background().open();
     }
 
-    /** Ends what runs in the background: another replica leads now. */
+    /** Cancels background tasks after the leadership is lost. */
     public void follow() {
         operator.background().interruptAll();
     }
@@ -176,7 +180,7 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
                 .observe(() -> run(key, trigger));
     }
 
-    /** A resource that the watch no longer has: gone, or it does not match the selector any more. */
+    /** Handles a resource that left the cache because it was deleted or no longer matches the selector. */
     private void leave(Key key) {
         if (key.namespace() != null
                 && !operator.namespaces().isEmpty()
@@ -208,7 +212,10 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
         explanations.remove(key.toString());
     }
 
-    /** Forgets what was done for an earlier resource of this name. False while that has not ended. */
+    /**
+     * Discards the state of an earlier resource with this name. Returns false while its background tasks are still
+     * running.
+     */
     private boolean isCleared(Key key, String uid) {
         String before = uids.get(key);
         if (before != null && !before.equals(uid)) {
@@ -289,7 +296,8 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
         if (done.written() != null) {
             operator.resources().wrote(done.written());
             if (Triggers.matters(new Change<>(resource, done.written()))) {
-                // The answer has somebody's change that the watch has not reported yet, and will take for known.
+                // The response includes another client's change, which the informer will later suppress as already
+                // seen.
                 wake(key, operator.kind().name() + " changed");
             }
         }
@@ -332,7 +340,7 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
                         problem.toString());
     }
 
-    /** Before a reconcile that failed is tried again. */
+    /** Returns the backoff before a failed reconciliation is retried. */
     private Duration pause(Key key) {
         meters.retried();
         return backoff.next(key);

@@ -15,10 +15,10 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * What the operators of one cluster share.
+ * The components that the operators of one cluster share.
  *
- * @param namespaces to watch; empty for all
- * @param backoff the pauses between tries, for one operator
+ * @param namespaces the namespaces to watch, or empty for all
+ * @param backoff creates the retry backoff for one operator
  */
 public record Shared(
         ApiClient api,
@@ -31,7 +31,7 @@ public record Shared(
         Set<String> namespaces,
         Supplier<Backoff<Key>> backoff) {
 
-    /** The same for another controller, whose requests go through a client of its own. */
+    /** Returns a copy for a controller that has its own client. */
     public Shared through(KubernetesClient client) {
         ApiClient own = api.through(client);
         return new Shared(

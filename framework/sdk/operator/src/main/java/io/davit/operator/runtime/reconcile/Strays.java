@@ -7,8 +7,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Resources that the operator once cared for and its watch does not show: they stopped matching the selector, or were removed by force, while no
- * operator ran.
+ * Finds resources that the operator once managed but no longer sees, because they stopped matching the selector or were
+ * force-deleted while no operator was running.
  */
 final class Strays<P extends HasMetadata> {
 

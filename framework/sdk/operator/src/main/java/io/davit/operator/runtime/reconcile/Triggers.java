@@ -9,7 +9,7 @@ import io.fabric8.kubernetes.api.model.ObjectMeta;
 import java.util.Objects;
 import java.util.function.BiConsumer;
 
-/** Tells which resource has to be reconciled, and why, when something changes that the operator looks at. */
+/** Maps watch events to the resources to enqueue, with the reason. */
 final class Triggers<P extends HasMetadata> {
 
     private final OperatorParts<P> operator;
@@ -39,7 +39,7 @@ final class Triggers<P extends HasMetadata> {
                 .ifPresent(resource -> wake.accept(resource, Kind.describe(change.object()) + " " + change.verb()));
     }
 
-    /** Whether a change of the resource matters: any but one of its status. */
+    /** Returns whether a change triggers a reconciliation. Status-only changes do not. */
     static boolean matters(Change<? extends HasMetadata> change) {
         if (change.before() == null || change.after() == null) {
             return true;

@@ -1,4 +1,4 @@
-/** One reconcile of one resource: what its operator's methods are given, what becomes of their results, and when to come back. */
+/** The reconciliation of one resource: argument resolution, handling of results, and requeueing. */
 @NullMarked
 package io.davit.operator.runtime.reconcile;
 

@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Wakes resources at a time that they asked for; each has at most one alarm. One thread serves all. */
+/** Requeues keys at a scheduled time, with at most one entry per key and one thread for all. */
 public final class Alarms<K> implements AutoCloseable {
 
     private static final long LONGEST_WAIT = Duration.ofHours(1).toMillis();
@@ -34,7 +34,7 @@ public final class Alarms<K> implements AutoCloseable {
         clock.onAdvance(ring);
     }
 
-    /** Wakes the resource then, instead of when it asked for before. */
+    /** Schedules the key, replacing any earlier schedule. */
     public synchronized void set(K resource, Instant time) {
         remove(resource);
         times.put(resource, time);
@@ -48,7 +48,7 @@ public final class Alarms<K> implements AutoCloseable {
         remove(resource);
     }
 
-    /** Whether an alarm is due that has not woken its resource yet. */
+    /** Returns whether a key is due but has not been enqueued yet. */
     public synchronized boolean isDue() {
         return !queue.isEmpty() && !queue.firstKey().isAfter(clock.now());
     }

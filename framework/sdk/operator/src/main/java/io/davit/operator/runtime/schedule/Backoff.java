@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Growing pauses between tries for each resource. */
+/** Per-key exponential backoff. */
 public final class Backoff<K> {
 
     private final Duration initial;
@@ -18,7 +18,7 @@ public final class Backoff<K> {
         this.multiplier = multiplier;
     }
 
-    /** The pause before the next try. */
+    /** Returns the delay before the next attempt. */
     public Duration next(K resource) {
         int failed = tries.merge(resource, 1, Integer::sum) - 1;
         double pause = initial.toMillis() * Math.pow(multiplier, Math.min(failed, 100));

@@ -7,7 +7,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** Runs a task for each key that was woken: several keys at the same time, one key never twice at once, and only once for all its wake-ups so far. */
+/**
+ * A work queue with client-go's semantics: keys are deduplicated, different keys are processed concurrently, and one
+ * key never is.
+ */
 public final class KeyLoop<K> implements QueueMeters.Queue {
 
     private final String name;
@@ -15,15 +18,17 @@ public final class KeyLoop<K> implements QueueMeters.Queue {
     private final QueueMeters meters;
     private final Consumer<K> work;
 
-    /** Keys that wait for their turn, and whether they belong to the backlog. */
+    /** The queued keys, and whether each is in the low-priority backlog. */
     private final Map<K, Boolean> waiting = new HashMap<>();
 
-    /** Since when each key is worked on. */
+    /** The start time of each key in progress. */
     private final Map<K, Long> running = new HashMap<>();
 
     private final Set<K> again = new HashSet<>();
 
-    /** @param name distinct among those that share the turns */
+    /**
+     * @param name unique among the queues that share the workers
+     */
     public KeyLoop(String name, Turns turns, QueueMeters meters, Consumer<K> work) {
         this.name = name;
         this.turns = turns;
@@ -32,17 +37,17 @@ public final class KeyLoop<K> implements QueueMeters.Queue {
         meters.show(this);
     }
 
-    /** Has the work done for the key, before that of the backlog. */
+    /** Enqueues the key ahead of the backlog. */
     public void wake(K key) {
         add(key, false);
     }
 
-    /** Has the work done for the key after everything that is woken. */
+    /** Enqueues the key with low priority. */
     public void addToBacklog(K key) {
         add(key, true);
     }
 
-    /** Whether no key is being worked on or waits. */
+    /** Returns whether no key is queued or in progress. */
     public synchronized boolean isQuiet() {
         return waiting.isEmpty() && running.isEmpty();
     }

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
-/** Who waits, each behind the others of its line. The lines are served in turn, so that a long one does not hold up a short one. */
+/** A set of FIFO queues that are served round-robin, so that a long one does not starve a short one. */
 final class Lines<T> {
 
     private final SequencedMap<String, SequencedMap<Object, T>> lines = new LinkedHashMap<>();
@@ -16,7 +16,7 @@ final class Lines<T> {
         size++;
     }
 
-    /** Takes one out of its line; null if it does not wait. */
+    /** Removes an item from its queue, and returns null if it is not queued. */
     @Nullable
     T remove(String line, Object key) {
         SequencedMap<Object, T> waiting = lines.getOrDefault(line, new LinkedHashMap<>());
@@ -30,7 +30,7 @@ final class Lines<T> {
         return removed;
     }
 
-    /** Takes the first of the next line. */
+    /** Removes and returns the head of the next queue. */
     T next() {
         Map.Entry<String, SequencedMap<Object, T>> line = lines.pollFirstEntry();
         T next = line.getValue().pollFirstEntry().getValue();

@@ -9,7 +9,7 @@ import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** The operators' time. Tests move it forward; then alarms that are due ring at once. */
+/** The operators' clock. Tests can advance it, which immediately fires the timers that become due. */
 public final class OperatorClock extends Clock {
 
     private final Clock clock;
@@ -34,7 +34,7 @@ public final class OperatorClock extends Clock {
         return clock.getZone();
     }
 
-    /** The present time in another zone; moving one of the two does not move the other. */
+    /** Returns the current time in another zone. The two clocks are advanced independently. */
     @Override
     public Clock withZone(ZoneId zone) {
         return Clock.offset(clock.withZone(zone), ahead.get());
@@ -45,7 +45,7 @@ public final class OperatorClock extends Clock {
         listeners.forEach(Runnable::run);
     }
 
-    /** How far it has been moved in all. */
+    /** Returns the total time by which the clock has been advanced. */
     public Duration ahead() {
         return Objects.requireNonNull(ahead.get());
     }

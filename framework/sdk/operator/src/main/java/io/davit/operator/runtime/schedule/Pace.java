@@ -6,7 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** Slows down keys that are woken more than twenty times a second: something runs in circles. */
+/** Throttles keys that are enqueued more than twenty times per second, which indicates a hot loop. */
 public final class Pace<K> {
 
     private static final Duration SECOND = Duration.ofSeconds(1);
@@ -25,12 +25,12 @@ public final class Pace<K> {
 
     private record Window(Instant start, int count) {}
 
-    /** The key's object is gone: the next one of its name starts anew. */
+    /** Resets the key after its object is deleted. */
     public synchronized void forget(K key) {
         windows.remove(key);
     }
 
-    /** Counts one more run of the key; if it is one too many, returns when it may run. */
+    /** Counts a run of the key. If that exceeds the limit, returns the time at which it may run. */
     public synchronized Optional<Instant> tooFast(K key, Instant now) {
         Window window = windows.get(key);
         if (window == null || !now.isBefore(window.start().plus(SECOND))) {

@@ -3,10 +3,10 @@ package io.davit.operator.runtime.schedule;
 import java.time.Duration;
 
 /**
- * Decides which resource is reconciled next: a few at once, what changed now before the backlog of a start, operators and controllers in turn,
- * and none while another replica is the leader.
+ * Schedules reconciliations with bounded concurrency. New changes go before the startup backlog, controllers are served
+ * round-robin, and nothing runs unless this replica is the leader.
  *
- * <p>Whoever has a turn gets a virtual thread; whoever waits costs next to nothing, so that a hundred thousand may.
+ * <p>Only running items have a virtual thread. Queued ones are cheap, so there can be a hundred thousand.
  */
 public final class Turns {
 
@@ -24,9 +24,9 @@ public final class Turns {
     private record Work(String line, Object resource, Runnable action) {}
 
     /**
-     * Runs an action when its turn comes; never, if the application stops before.
+     * Queues an action. It never runs if the application stops first.
      *
-     * @param line whose turn it is, such as the name of the operator; a resource waits in it once at most
+     * @param line the queue, such as the operator's name; a resource is in it at most once
      */
     synchronized void add(String line, Object resource, boolean fromBacklog, Runnable action) {
         if (!ended) {
@@ -35,7 +35,7 @@ public final class Turns {
         }
     }
 
-    /** Something happened to the resource: if it waits in the backlog, it comes to the live ones. */
+    /** Promotes a changed resource from the backlog to normal priority. */
     synchronized void hurry(String line, Object resource) {
         Work work = backlog.remove(line, resource);
         if (work != null) {
@@ -43,7 +43,7 @@ public final class Turns {
         }
     }
 
-    /** Lets nobody begin until {@link #open}. */
+    /** Starts no more actions until {@link #open}. */
     public synchronized void close() {
         open = false;
     }
@@ -53,7 +53,7 @@ public final class Turns {
         admit();
     }
 
-    /** Sends away all who wait, and returns when those who have a turn are done, or after this time. */
+    /** Discards the queued actions and waits up to the timeout for the running ones. */
     public synchronized void stop(Duration patience) {
         ended = true;
         live.clear();

@@ -1,4 +1,4 @@
-/** When something happens: whose turn it is to be reconciled, who wants to be woken, and what a schedule says. */
+/** Work queues, requeue timers, backoff and cron schedules. */
 @NullMarked
 package io.davit.operator.runtime.schedule;
 

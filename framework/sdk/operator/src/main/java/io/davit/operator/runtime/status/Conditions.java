@@ -129,7 +129,7 @@ final class Conditions {
                 .build();
     }
 
-    /** When the status last became what it is. */
+    /** Returns the condition's {@code lastTransitionTime}. */
     private static String transition(Condition condition, List<Condition> before, Instant now) {
         return before.stream()
                 .filter(each -> condition.getType().equals(each.getType())

@@ -4,27 +4,27 @@ import io.davit.operator.runtime.event.Credentials;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Why a resource is not ready.
+ * A reason why a resource is not ready.
  *
- * @param method that could not do its part, such as {@code database}; null where it concerns the resource as a whole
- * @param reason one word in CamelCase
+ * @param method the affected method, such as {@code database}, or null for the resource as a whole
+ * @param reason a single CamelCase word
  * @param message a sentence
  */
 public record Problem(@Nullable String method, Severity severity, String reason, String message) {
 
-    /** Whatever a method threw becomes a valid reason, and a message without credentials. */
+    /** Normalizes the reason and redacts credentials from the message. */
     public Problem {
         reason = Conditions.reason(reason);
         message = Credentials.redact(message);
     }
 
-    /** What it takes until it is solved. */
+    /** How the problem can be resolved. */
     public enum Severity {
-        /** Time, or a change of something that is watched. */
+        /** Resolved by time or by a change to a watched object. */
         WAITING,
-        /** Another try, later. */
+        /** May be resolved by a retry. */
         FAILED,
-        /** Somebody who changes the resource. */
+        /** Requires a change to the resource. */
         STALLED
     }
 

@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether an object does what it is for, by the rules of kstatus.
+ * Computes whether an object is ready, according to the kstatus rules.
  *
  * @see <a href="https://github.com/kubernetes-sigs/cli-utils/blob/master/pkg/kstatus/README.md">kstatus</a>
  */
@@ -63,7 +63,7 @@ public final class Readiness {
         });
     }
 
-    /** Why an object will not become ready by itself. */
+    /** Returns the reason if the object has failed permanently. */
     private static Optional<String> failure(HasMetadata object) {
         JsonNode status = status(object);
         if (object.isMarkedForDeletion() || isOutdated(object, status)) {
@@ -82,7 +82,7 @@ public final class Readiness {
         };
     }
 
-    /** What the object lacks, such as {@code 1 of 3 replicas are available}; empty if it is ready. */
+    /** Returns why the object is not ready, such as {@code 1 of 3 replicas are available}, or empty if it is. */
     public static Optional<String> missing(HasMetadata object) {
         if (object.getMetadata().getDeletionTimestamp() != null) {
             return Optional.of("it is being deleted");

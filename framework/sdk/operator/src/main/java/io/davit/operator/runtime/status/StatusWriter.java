@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Writes a resource's status where it differs from what is there. */
+/** Writes a resource's status if it has changed. */
 public final class StatusWriter<P extends HasMetadata> {
 
     /** The server may name only one undeclared field in each rejection. */
@@ -48,16 +48,16 @@ public final class StatusWriter<P extends HasMetadata> {
         this.storesConditions = CustomResource.class.isAssignableFrom(kind.type());
     }
 
-    /** Whether problems can be read in the resources' conditions, as far as the last write tells. */
+    /** Returns whether the resource's status persisted conditions in the last write. */
     public boolean storesConditions() {
         return storesConditions;
     }
 
     /**
-     * Writes what a reconcile came to.
+     * Writes the result of a reconciliation.
      *
-     * @param status what the operator reported; null keeps what is there
-     * @return the resource after a write; empty if nothing had to be written
+     * @param status the reported status, or null to keep the current one
+     * @return the updated resource, or empty if no write was needed
      */
     public Optional<P> write(
             P resource, @Nullable Object status, List<Condition> reported, List<Problem> problems, Instant now) {
@@ -65,9 +65,10 @@ public final class StatusWriter<P extends HasMetadata> {
     }
 
     /**
-     * The same. If the server rejects what the operator reported, the previous status stays and {@code Ready} gives the cause.
+     * Writes the result of a reconciliation. If the API server rejects the reported status, the previous one is kept
+     * and {@code Ready} gives the cause.
      *
-     * @param failures gets what went wrong with the status itself
+     * @param failures receives errors from writing the status
      */
     public Optional<P> write(
             P resource,
@@ -167,8 +168,8 @@ public final class StatusWriter<P extends HasMetadata> {
         if (kind.namespaced()) {
             metadata.put("namespace", resource.getMetadata().getNamespace());
         }
-        // Built-in kinds refuse it where another resource has the name by now. Custom ones take it, until that
-        // resource's own reconcile.
+        // Built-in kinds reject the write if the resource was replaced. Custom resources accept it, until the new
+        // resource is reconciled.
         metadata.put("uid", resource.getMetadata().getUid());
         body.set("status", status);
         return body;

@@ -1,4 +1,7 @@
-/** What a resource's status says, in the form that {@code kubectl wait} and GitOps tools understand, and whether other objects are ready. */
+/**
+ * Writes status in the form that {@code kubectl wait} and GitOps tools understand, and computes the readiness of other
+ * objects.
+ */
 @NullMarked
 package io.davit.operator.runtime.status;
 

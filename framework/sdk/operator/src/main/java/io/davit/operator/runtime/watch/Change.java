@@ -4,10 +4,10 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a watch reported of an object.
+ * An informer event.
  *
- * @param before null if it was added
- * @param after null if it was deleted
+ * @param before null if the object was added
+ * @param after null if the object was deleted
  */
 public record Change<T extends HasMetadata>(
         @Nullable T before, @Nullable T after) {

@@ -15,12 +15,12 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What the server reports of one {@link Scope}, once for all who look at it. */
+/** A shared informer for one {@link Scope}. */
 final class Feed<T extends HasMetadata> implements AutoCloseable {
 
     private final Scope<T> scope;
 
-    /** One for each namespace, or the only one for all with an empty name. */
+    /** One reflector per namespace, or a single one under the empty name for all namespaces. */
     private final Map<String, Reflector<T>> reflectors = new HashMap<>();
 
     private final List<Consumer<Change<T>>> listeners = new CopyOnWriteArrayList<>();
@@ -69,13 +69,13 @@ final class Feed<T extends HasMetadata> implements AutoCloseable {
         return reflectors.values().stream().mapToInt(Reflector::size).sum();
     }
 
-    /** The {@code resourceVersion} that the watch has come to, for an object with this key. */
+    /** Returns the last {@code resourceVersion} seen by the watch that covers this key. */
     long revision(Key key) {
         Reflector<T> reflector = reflector(key);
         return reflector == null ? 0 : RecentWrites.revision(reflector.revision());
     }
 
-    /** Of the namespaces whose objects have been listed. */
+    /** Returns the last {@code resourceVersion} of each namespace that has synced. */
     LongStream revisions() {
         return reflectors.values().stream()
                 .map(Reflector::revision)
@@ -87,14 +87,14 @@ final class Feed<T extends HasMetadata> implements AutoCloseable {
         return reflectors.values().stream().allMatch(Reflector::matchesServer);
     }
 
-    /** Why objects may be out of date. */
+    /** Returns the reason why the cache may be stale, if any. */
     Optional<String> problem() {
         return reflectors.values().stream()
                 .flatMap(reflector -> Stream.ofNullable(reflector.problem()))
                 .findFirst();
     }
 
-    /** Starts if it has not. Done when all objects that were there have been reported. */
+    /** Starts the informer if necessary. The future completes when the initial list has been delivered. */
     CompletableFuture<Void> start() {
         return CompletableFuture.allOf(
                 reflectors.values().stream().map(Reflector::start).toArray(CompletableFuture[]::new));

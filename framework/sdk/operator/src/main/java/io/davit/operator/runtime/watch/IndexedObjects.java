@@ -11,7 +11,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Objects that are found by key and by index. */
+/** A store of objects with secondary indexes, like client-go's {@code Indexer}. */
 final class IndexedObjects<T extends HasMetadata> {
 
     private record Place(String index, String indexKey) {}
@@ -41,7 +41,7 @@ final class IndexedObjects<T extends HasMetadata> {
         return List.copyOf(objects.values());
     }
 
-    /** What an index has under a key. */
+    /** Returns the objects with the given index key. */
     synchronized List<T> find(String index, String indexKey) {
         Set<Key> keys = places.get(new Place(index, indexKey));
         return keys == null
@@ -68,7 +68,7 @@ final class IndexedObjects<T extends HasMetadata> {
         return removeIf(key, any -> true);
     }
 
-    /** Whether it was there, and fulfilled the condition. */
+    /** Removes the object if it exists and satisfies the condition, and returns whether it did. */
     synchronized boolean removeIf(Key key, Predicate<T> condition) {
         T present = objects.get(key);
         if (present == null || !condition.test(present)) {

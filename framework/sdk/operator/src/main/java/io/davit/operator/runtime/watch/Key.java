@@ -4,9 +4,9 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Names one object of a kind.
+ * The namespace and name of an object.
  *
- * @param namespace null for kinds without namespaces
+ * @param namespace null for cluster-scoped kinds
  */
 public record Key(@Nullable String namespace, String name) {
 

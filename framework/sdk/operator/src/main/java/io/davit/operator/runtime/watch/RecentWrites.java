@@ -14,9 +14,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Own writes that the watch has not reported yet.
+ * Tracks a controller's own writes until the watch reports them, which gives its cache read-your-writes consistency.
  *
- * <p>A written object counts until the watch has come to its {@code resourceVersion}; a deleted one until the watch reports its deletion.
+ * <p>A write is pending until the watch reaches its {@code resourceVersion}, and a deletion until the watch reports it.
  *
  * @see <a href="https://kubernetes.io/docs/reference/using-api/api-concepts/#resource-versions">Resource versions</a>
  */
@@ -28,7 +28,9 @@ final class RecentWrites<T extends HasMetadata> {
     private final Map<Key, Queue<Change<T>>> underway = new ConcurrentHashMap<>();
     private final ToLongFunction<Key> reported;
 
-    /** @param reported the {@code resourceVersion} that the watch has come to, for an object with this key */
+    /**
+     * @param reported returns the last {@code resourceVersion} seen by the watch that covers a key
+     */
     RecentWrites(ToLongFunction<Key> reported) {
         this.reported = reported;
     }
@@ -38,18 +40,18 @@ final class RecentWrites<T extends HasMetadata> {
         written.index(name, keys);
     }
 
-    /** A write of this object is on its way: what the watch reports of it waits for the answer. */
+    /** Marks a write as in flight. Watch events for the object are held until the response arrives. */
     void begin(Key key) {
         underway.put(key, new ConcurrentLinkedQueue<>());
     }
 
-    /** The write is over. Returns what the watch reported meanwhile. */
+    /** Ends a write and returns the events that were held. */
     Collection<Change<T>> end(Key key) {
         Queue<Change<T>> held = underway.remove(key);
         return held == null ? List.of() : held;
     }
 
-    /** Keeps the change if a write of its object is on its way. */
+    /** Holds the event if a write to its object is in flight. */
     boolean holds(Change<T> change) {
         boolean[] held = {false};
         underway.computeIfPresent(Key.of(change.object()), (key, changes) -> {
@@ -77,7 +79,7 @@ final class RecentWrites<T extends HasMetadata> {
         deleted.remove(Key.of(object));
     }
 
-    /** Takes note of what the watch reports, and tells whether it is known here already: an own write, or what was there before it. */
+    /** Records a watch event and returns whether it is already known: the controller's own write, or an older state. */
     boolean isKnown(Change<T> change) {
         T object = change.object();
         Key key = Key.of(object);
@@ -97,7 +99,7 @@ final class RecentWrites<T extends HasMetadata> {
         return mine != null && revision <= mine;
     }
 
-    /** The newest state: what was written here, or what the watch reported. */
+    /** Returns the newer of the pending write and the cached object. */
     Optional<T> newest(Key key, @Nullable T observed) {
         T mine = pending(key);
         if (mine != null && (observed == null || revision(mine) > revision(observed))) {
@@ -109,12 +111,12 @@ final class RecentWrites<T extends HasMetadata> {
         return gone ? Optional.empty() : Optional.ofNullable(observed);
     }
 
-    /** Everything written that the watch has not reported. */
+    /** Returns the written objects that the watch has not reported yet. */
     Stream<T> pending() {
         return written.keys().stream().flatMap(key -> Stream.ofNullable(pending(key)));
     }
 
-    /** Of these, what an index has under a key. */
+    /** Returns the pending objects with the given index key. */
     Stream<T> pending(String index, String indexKey) {
         return written.keys(index, indexKey).stream().flatMap(key -> Stream.ofNullable(pending(key)));
     }

@@ -24,10 +24,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps in memory what a path of the API server lists: it lists the objects once, and then watches them for as long as it is open.
+ * Lists and watches a collection to keep an in-memory copy, like client-go's {@code Reflector}.
  *
- * <p>A watch that ends goes on where it was. When the server no longer knows what happened since then, or the watch keeps failing, everything is
- * listed again, and what changed meanwhile is reported. An object that its class cannot hold is kept as a {@linkplain Unreadable placeholder}.
+ * <p>A closed watch resumes from its last {@code resourceVersion}. If that has expired or the watch keeps failing, the
+ * reflector relists and reports the differences. An object that cannot be deserialized is kept as a {@linkplain
+ * Unreadable placeholder}.
  */
 public final class Reflector<T extends HasMetadata> implements AutoCloseable {
 
@@ -38,7 +39,7 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
     /** After this many errors from the server in a row, the revision may be their cause. */
     private static final int FAILURES_BEFORE_RELIST = 2;
 
-    /** The server ends a watch after one to two times this, so that the watches of many clients spread over its replicas. */
+    /** The watch timeout is between one and two times this, to spread clients across API server replicas. */
     private static final int SECONDS = 300;
 
     /** A watch that ends sooner, and without an event, counts as failed. */
@@ -64,10 +65,10 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
     private int failures;
 
     /**
-     * @param path of all objects, which may have a query with selectors
-     * @param type {@link io.fabric8.kubernetes.api.model.PartialObjectMetadata} for the metadata alone
-     * @param reduction what is kept of an object
-     * @param listener is told of each change, one after the other, after it has been stored
+     * @param path the collection path, which may have a query with selectors
+     * @param type {@link io.fabric8.kubernetes.api.model.PartialObjectMetadata} for metadata only
+     * @param reduction transforms each object before it is cached
+     * @param listener called sequentially for each change, after it has been stored
      */
     public Reflector(
             ApiClient api, String path, Class<T> type, UnaryOperator<T> reduction, Consumer<Change<T>> listener) {
@@ -78,7 +79,10 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
         this.listener = listener;
     }
 
-    /** Starts if it has not. Done when all objects that were there have been reported, and the watch is connected. */
+    /**
+     * Starts the reflector if necessary. The future completes when the initial list has been delivered and the watch is
+     * connected.
+     */
     public synchronized CompletableFuture<Void> start() {
         if (thread == null) {
             thread = Thread.ofVirtual().name("watch " + path).start(this::run);
@@ -86,7 +90,7 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
         return started;
     }
 
-    /** Returns when the server is told, if it is soon: a client that is closed then has no open watches. */
+    /** Waits briefly for the watch to be cancelled, so that the client has no open watches when it is closed. */
     @Override
     public synchronized void close() {
         closed = true;
@@ -101,7 +105,7 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
         }
     }
 
-    /** Why the objects may be out of date; null while the watch is connected. */
+    /** Returns the reason why the cache may be stale, or null while the watch is connected. */
     public @Nullable String problem() {
         return problem;
     }
@@ -152,7 +156,7 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
         while (!closed) {
             boolean resumes = !revision.isEmpty();
             try {
-                // The first watch that ends early but without an error is taken up again at once.
+                // The first watch that ends early without an error is resumed immediately.
                 pause(problem == null ? failures - 1 : failures);
                 api.awaitAnswer(lost);
                 if (!resumes) {
@@ -173,7 +177,7 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
                 }
                 Causes.outOfMemory(e).ifPresent(Causes::report);
                 String reason = Causes.describe(e);
-                // An old revision expires with each compaction and each change of a definition. That of a new list must
+                // An old resourceVersion expires with each compaction and CRD change, but that of a fresh list must
                 // not.
                 if (code != GONE || !resumes) {
                     failed(reason);
@@ -200,13 +204,13 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
 
     private void failed(String reason) {
         failures++;
-        // A single failure is nothing to report: connections end.
+        // A single failure is not logged, because dropped connections are normal.
         if (!closed && (failures == 2 || (failures > 2 && !reason.equals(problem)))) {
             LOG.warn("Failed to watch {}, retrying: {}", path, reason);
         }
     }
 
-    /** Pauses grow, and differ from watch to watch so that they don't all come at once. */
+    /** Backs off exponentially, with jitter so that watches do not reconnect at the same time. */
     private static void pause(int failures) throws InterruptedException {
         if (failures > 0) {
             int most = Math.min(LONGEST_PAUSE, SHORTEST_PAUSE << Math.min(failures, 10));
@@ -227,7 +231,10 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
         revision = listing.revision();
     }
 
-    /** Watches until the server ends it. Returns whether the watch has worked; however it ends, earlier failures then no longer count. */
+    /**
+     * Watches until the server closes the stream, and returns whether the watch worked. If it did, the failure count is
+     * reset however it ends.
+     */
     private boolean watch() throws IOException {
         Duration time = Duration.ofSeconds(SECONDS + ThreadLocalRandom.current().nextInt(SECONDS));
         String from = revision;
@@ -254,7 +261,7 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
                 case WatchStream.Present<T>(T object) -> put(reduction.apply(object));
                 case WatchStream.Gone<T>(T object) -> remove(reduction.apply(object));
                 case WatchStream.Bookmark<T> bookmark -> {
-                    // Its revision is all that it brings.
+                    // A bookmark carries only a resourceVersion.
                 }
             }
             revision = event.revision();

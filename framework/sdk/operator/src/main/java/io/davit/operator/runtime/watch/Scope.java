@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What is watched. Operators that watch the same share one watch.
+ * Identifies what an informer watches. Operators with equal scopes share one informer.
  *
  * @param selector a label selector, or empty
  * @param fields a field selector such as {@code metadata.name=x}, or empty
  * @param namespaces empty for all
- * @param manager whose applied fields are told apart; empty for none
+ * @param manager the field manager whose applied fields are tracked, or empty for none
  */
 public record Scope<T extends HasMetadata>(
         Kind<T> kind, String selector, String fields, Set<String> namespaces, String manager) {
@@ -23,12 +23,12 @@ public record Scope<T extends HasMetadata>(
         namespaces = kind.namespaced() ? Set.copyOf(namespaces) : Set.of();
     }
 
-    /** Everything of the kind in these namespaces, or in all. */
+    /** Returns the scope of all objects of the kind in the given namespaces, or in all. */
     public static <T extends HasMetadata> Scope<T> all(Kind<T> kind, Set<String> namespaces) {
         return new Scope<>(kind, "", "", namespaces, "");
     }
 
-    /** Where the API server lists the objects: of one namespace, or all if it is empty. */
+    /** Returns the list path for one namespace, or for all if it is empty. */
     String path(String namespace) {
         List<String> selectors = new ArrayList<>();
         if (!selector.isEmpty()) {

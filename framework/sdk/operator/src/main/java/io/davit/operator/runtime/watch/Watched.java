@@ -18,8 +18,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All objects of one {@link Scope}, kept in memory without their managed fields, as one operator or controller sees them: its own writes are no
- * news to it. Objects are shared: nobody may change them. An object that its class cannot hold is there as a {@linkplain Unreadable placeholder}.
+ * One controller's view of the informer cache for a {@link Scope}. Its own writes are visible immediately and do not
+ * trigger its listeners. Cached objects are shared, must not be modified, and have no managed fields. An object that
+ * cannot be deserialized is a {@linkplain Unreadable placeholder}.
  */
 public final class Watched<T extends HasMetadata> {
 
@@ -46,15 +47,15 @@ public final class Watched<T extends HasMetadata> {
         return feed.scope();
     }
 
-    /** Calls the listener for each change from now on that was not written through this object. */
+    /** Registers a listener for subsequent changes that were not written through this view. */
     public void onChange(Consumer<Change<T>> listener) {
         listeners.add(listener);
     }
 
     /**
-     * Adds an index, before the watch has started.
+     * Adds an index. Must be called before the informer starts.
      *
-     * @param keys under which an object is found
+     * @param keys the index function
      */
     void index(String name, Function<T, List<String>> keys) {
         indexes.putIfAbsent(name, keys);
@@ -76,7 +77,7 @@ public final class Watched<T extends HasMetadata> {
         return recent.newest(key, feed.get(key));
     }
 
-    /** The objects that an index has under a key, sorted by namespace and name. */
+    /** Returns the objects with the given index key, sorted by namespace and name. */
     public List<T> find(String index, String indexKey) {
         Map<Key, T> found = new HashMap<>();
         feed.find(index, indexKey, object -> found.put(Key.of(object), object));
@@ -114,7 +115,7 @@ public final class Watched<T extends HasMetadata> {
                 .toList();
     }
 
-    /** Writes an object. From then on it is found as the server answered, and the watch's report of it is no news. */
+    /** Performs a write. The cache then returns the response, and the matching watch event is suppressed. */
     public T write(Key key, Supplier<T> request) {
         recent.begin(key);
         try {
@@ -126,12 +127,12 @@ public final class Watched<T extends HasMetadata> {
         }
     }
 
-    /** Takes note of an own write that did not go through {@link #write}. From then on the object is found as the server answered. */
+    /** Records an own write that bypassed {@link #write}, so that the cache returns the response. */
     public void wrote(T object) {
         recent.wrote(object);
     }
 
-    /** Deletes an object. From then on it is not found, and the watch's report of it is no news. */
+    /** Performs a deletion. The cache then omits the object, and the matching watch event is suppressed. */
     public void delete(HasMetadata object, Runnable request) {
         recent.deleted(object);
         try {
@@ -147,12 +148,12 @@ public final class Watched<T extends HasMetadata> {
         return recent.pending().findAny().isEmpty();
     }
 
-    /** Whether the watch is connected and has delivered the objects that were there when it began. */
+    /** Returns whether the cache has synced and the watch is connected. */
     public boolean isHealthy() {
         return problem().isEmpty();
     }
 
-    /** Why objects may be out of date. */
+    /** Returns the reason why the cache may be stale, if any. */
     Optional<String> problem() {
         return feed.problem();
     }
@@ -165,7 +166,7 @@ public final class Watched<T extends HasMetadata> {
         return feed.start();
     }
 
-    /** All objects that have a label, whatever its value, can be found by {@link #labelled}. */
+    /** Adds the label index that {@link #labelled} uses. */
     void indexLabels() {
         index(
                 LABEL,

@@ -15,7 +15,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.stream.LongStream;
 
-/** The watches of one cluster, one for each scope, however many operators look at it. */
+/** The shared informer factory of one cluster, with one informer per scope. */
 public final class Watches implements AutoCloseable {
 
     private final ApiClient api;
@@ -31,33 +31,36 @@ public final class Watches implements AutoCloseable {
         this.feeds = feeds;
     }
 
-    /** The same watches for another operator or controller: what one writes is news to the others. */
+    /**
+     * Returns a view for another controller. It shares the informers, and each controller is notified of the others'
+     * writes.
+     */
     public Watches forAnother() {
         return new Watches(api, feeds);
     }
 
-    /** The watch of this scope, which may not have started yet. */
+    /** Returns the cache for a scope, which may not have started yet. */
     @SuppressWarnings("unchecked")
     public <T extends HasMetadata> Watched<T> of(Scope<T> scope) {
         return (Watched<T>) open.computeIfAbsent(
                 scope, any -> new Watched<>((Feed<T>) feeds.computeIfAbsent(scope, none -> new Feed<>(scope, api))));
     }
 
-    /** The watch of this scope, where objects can also be found by an index. */
+    /** Returns the cache for a scope, with an index. */
     public <T extends HasMetadata> Watched<T> of(Scope<T> scope, String index, Function<T, List<String>> keys) {
         Watched<T> watched = of(scope);
         watched.index(index, keys);
         return watched;
     }
 
-    /** The watch of this scope, where objects can also be found by their labels. */
+    /** Returns the cache for a scope, with a label index. */
     public <T extends HasMetadata> Watched<T> withLabels(Scope<T> scope) {
         Watched<T> watched = of(scope);
         watched.indexLabels();
         return watched;
     }
 
-    /** Starts those that are not running, and returns when they have all objects. */
+    /** Starts the informers that are not running, and blocks until their caches have synced. */
     public void start(Collection<? extends Watched<?>> watches, Duration timeout) {
         Map<Watched<?>, CompletableFuture<Void>> starting = new LinkedHashMap<>();
         watches.forEach(watched -> starting.put(watched, watched.start()));

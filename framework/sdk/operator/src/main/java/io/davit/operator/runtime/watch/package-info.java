@@ -1,4 +1,4 @@
-/** Objects as the cluster has them: kept up to date by watches, own writes included at once. */
+/** Informers: caches that watches keep up to date, and that reflect a controller's own writes immediately. */
 @NullMarked
 package io.davit.operator.runtime.watch;
 
