@@ -55,7 +55,7 @@ class ClientTlsTest {
                 .isEqualTo("hello");
         assertThatThrownBy(() -> greeting(ClientTls.trustingAuthority(PinnedAuthority.hash(theirs.authority()))))
                 .isInstanceOf(SSLException.class)
-                .hasMessageContaining("another authority");
+                .hasMessageContaining("does not match the pinned hash");
     }
 
     /** Whoever has a client certificate could otherwise pass for a server. */

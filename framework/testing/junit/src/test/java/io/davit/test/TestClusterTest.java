@@ -98,7 +98,7 @@ class TestClusterTest {
                 .containsExactly("more-settings", "settings");
 
         assertThatThrownBy(() -> cluster.apply("colours.yaml"))
-                .hasMessage("no file 'colours.yaml' beside TestClusterTest:"
+                .hasMessage("no file 'colours.yaml' in the package of TestClusterTest:"
                         + " put it at src/test/resources/io/davit/test/colours.yaml");
     }
 

@@ -82,7 +82,7 @@ class DefinitionRulesTest {
         ObjectNode schema = parse("{\"type\":\"integer\",\"default\":1,\"x-kubernetes-validations\":[" + many + "]}");
         assertThat(rules.defaults().check(FieldPath.of("default"), schema.path("default"), schema, false))
                 .singleElement()
-                .satisfies(cause -> assertThat(cause.message()).endsWith("must not be more than 10000"));
+                .satisfies(cause -> assertThat(cause.message()).endsWith("must not exceed 10000"));
     }
 
     private List<String> wrong(String schema, String... written) {

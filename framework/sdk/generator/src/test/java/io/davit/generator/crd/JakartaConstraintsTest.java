@@ -185,7 +185,7 @@ class JakartaConstraintsTest {
     void tellsWhatTheServerCannotCheck() {
         assertThat(warnings)
                 .containsExactly("Thing.spec.ahead: the API server cannot enforce a constraint, "
-                        + "since its regular expression engine (RE2) does not support (?=");
+                        + "because its regular expression engine (RE2) does not support (?=");
     }
 
     private String answer(ObjectNode spec) {

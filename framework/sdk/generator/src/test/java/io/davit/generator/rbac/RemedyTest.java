@@ -48,7 +48,7 @@ class RemedyTest {
         assertThat(remedy(new Refused(List.of("delete"), "", "configmaps", "", false, null)))
                 .startsWith("Shops may not delete configmaps: Shops.settings keeps them; remove keep = true");
         assertThat(remedy(new Refused(List.of("list"), "", "secrets", "", true, null)))
-                .startsWith("Shops may not list secrets outside of the watched namespaces: Shops.issuer means those")
+                .startsWith("Shops may not list secrets outside of the watched namespaces: Shops.issuer covers only")
                 .contains("set anyNamespace = true", "verbs = \"list\", allNamespaces = true)");
     }
 
@@ -62,7 +62,7 @@ class RemedyTest {
         assertThat(remedy(
                         new Refused(List.of("bind"), "rbac.authorization.k8s.io", "clusterroles", "admin", true, null)))
                 .isEqualTo("Shops may not bind clusterroles admin; if that is intended,"
-                        + " write @RbacRule(apiGroups = \"rbac.authorization.k8s.io\", resources = \"clusterroles\","
+                        + " add @RbacRule(apiGroups = \"rbac.authorization.k8s.io\", resources = \"clusterroles\","
                         + " resourceNames = \"admin\", verbs = \"bind\") to Shops");
     }
 }
