@@ -33,7 +33,7 @@ enum Room {
     ANNOTATIONS("io.davit.operator"),
     GENERATOR("io.davit.generator", ANNOTATIONS, MODEL),
     MAVEN_PLUGIN("io.davit.maven"),
-    OPERATOR("io.davit.operator.runtime", ANNOTATIONS),
+    OPERATOR("io.davit.operator.runtime", ANNOTATIONS, MODEL),
     WEBHOOK("io.davit.webhook", OPERATOR, PKI),
     ADMISSION_WEBHOOKS("io.davit.admission", APISERVER, WEBHOOK),
     CRDS("io.davit.crds", ANNOTATIONS),

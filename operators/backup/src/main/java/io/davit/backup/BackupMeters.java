@@ -2,7 +2,7 @@ package io.davit.backup;
 
 import io.davit.crds.backup.Backup;
 import io.davit.crds.backup.BackupRun;
-import io.davit.operator.runtime.schedule.CronSchedule;
+import io.davit.model.cron.CronSchedule;
 import io.davit.operator.runtime.watch.Key;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.DistributionSummary;

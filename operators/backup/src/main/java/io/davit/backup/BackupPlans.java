@@ -18,7 +18,7 @@ import io.davit.operator.RbacRule;
 import io.davit.operator.Related;
 import io.davit.operator.Reported;
 import io.davit.operator.Selection;
-import io.davit.operator.runtime.schedule.CronSchedule;
+import io.davit.model.cron.CronSchedule;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import java.time.Instant;
@@ -91,7 +91,7 @@ public final class BackupPlans {
                 lastVerified(before, own, now),
                 due.flatMap(each -> Schedules.settled(backup, each))
                         .orElse(before == null ? null : before.lastScheduleTime()),
-                backup.getSpec().suspend() ? null : next(backup, now),
+                backup.getSpec().suspend() ? null : next(backup, due.map(Due::last).orElse(now.instant()), now),
                 Math.toIntExact(own.stream().filter(RunStatus::isVerified).count()),
                 (before == null ? 0 : before.missedRuns())
                         + due.map(Due::missed).orElse(0L));
@@ -99,9 +99,9 @@ public final class BackupPlans {
         return status;
     }
 
-    private static @Nullable Instant next(Backup backup, Now now) {
+    private static @Nullable Instant next(Backup backup, Instant since, Now now) {
         return Schedules.of(backup)
-                .flatMap((CronSchedule schedule) -> schedule.after(now.instant()))
+                .flatMap(schedule -> schedule.next(since, now.instant()))
                 .orElse(null);
     }
 

@@ -1,11 +1,12 @@
 package io.davit.backup;
 
+import io.davit.model.text.TimeZones;
 import io.davit.copies.schedule.Due;
 import io.davit.crds.backup.Backup;
 import io.davit.crds.backup.BackupRun;
 import io.davit.operator.Now;
 import io.davit.operator.Stalled;
-import io.davit.operator.runtime.schedule.CronSchedule;
+import io.davit.model.cron.CronSchedule;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -28,7 +29,7 @@ final class Schedules {
         }
         ZoneId zone = zone(backup);
         try {
-            return Optional.of(CronSchedule.parse(text, zone));
+            return Optional.of(CronSchedule.parseExtended(text, zone));
         } catch (IllegalArgumentException | DateTimeException e) {
             throw new Stalled(
                     "InvalidSchedule",
@@ -40,7 +41,7 @@ final class Schedules {
     static ZoneId zone(Backup backup) {
         String name = backup.getSpec().timeZone();
         try {
-            return name == null ? ZoneOffset.UTC : ZoneId.of(name);
+            return name == null ? ZoneOffset.UTC : TimeZones.ofNameOrOffset(name);
         } catch (DateTimeException e) {
             throw new Stalled(
                     "InvalidTimeZone", "spec.timeZone: '%s' is no time zone such as Europe/Berlin".formatted(name));

@@ -1,5 +1,6 @@
 package io.davit.etcd;
 
+import io.davit.model.text.TimeZones;
 import static io.davit.operator.Resources.name;
 
 import io.davit.copies.BackupException;
@@ -24,8 +25,8 @@ import io.davit.operator.Reported;
 import io.davit.operator.Selection;
 import io.davit.operator.Stalled;
 import io.davit.operator.Waiting;
-import io.davit.operator.runtime.schedule.CronSchedule;
 import io.davit.repository.error.RepositoryException;
+import io.davit.model.cron.CronSchedule;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
@@ -205,7 +206,7 @@ public final class EtcdSnapshotSchedules {
                         .orElse(before == null ? null : before.lastScheduleTime()),
                 schedule.getSpec().suspend()
                         ? null
-                        : cron(schedule).after(now.instant()).orElse(null),
+                        : cron(schedule).next(due.map(Due::last).orElse(now.instant()), now.instant()).orElse(null),
                 changes.map(Followed::revision).orElse(before == null ? null : before.restorableRevision()),
                 (before == null ? 0 : before.missedSnapshots())
                         + due.map(Due::missed).orElse(0L));
@@ -257,7 +258,7 @@ public final class EtcdSnapshotSchedules {
     private static CronSchedule cron(EtcdSnapshotSchedule schedule) {
         String zone = schedule.getSpec().timeZone();
         try {
-            return CronSchedule.parse(schedule.getSpec().schedule(), zone == null ? ZoneOffset.UTC : ZoneId.of(zone));
+            return CronSchedule.parseExtended(schedule.getSpec().schedule(), zone == null ? ZoneOffset.UTC : TimeZones.ofNameOrOffset(zone));
         } catch (IllegalArgumentException | DateTimeException e) {
             throw new Stalled(
                     "InvalidSchedule",

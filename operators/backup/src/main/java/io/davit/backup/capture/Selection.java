@@ -7,7 +7,7 @@ import io.davit.crds.backup.Backup.Source;
 import io.davit.crds.backup.BackupRun.MissingResource;
 import io.davit.operator.runtime.discovery.Discovery;
 import io.davit.operator.runtime.discovery.ServerResource;
-import io.davit.operator.runtime.match.SelectorText;
+import io.davit.operator.runtime.match.Selectors;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import java.util.ArrayList;
 import java.util.List;
@@ -105,7 +105,7 @@ final class Selection {
     }
 
     private static String labels(@Nullable LabelSelector selector) {
-        return selector == null ? "" : SelectorText.of(selector);
+        return selector == null ? "" : Selectors.format(selector);
     }
 
     private static String both(String first, String second) {

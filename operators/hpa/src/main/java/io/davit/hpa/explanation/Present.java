@@ -13,7 +13,7 @@ import io.davit.hpa.recording.Recording;
 import io.davit.hpa.scale.Target;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.Kind;
-import io.davit.operator.runtime.match.SelectorText;
+import io.davit.operator.runtime.match.Selectors;
 import io.davit.operator.runtime.match.Selectors;
 import io.davit.operator.runtime.watch.Key;
 import io.fabric8.kubernetes.api.model.LabelSelector;
@@ -123,7 +123,7 @@ public final class Present {
         @Override
         public List<Pod> selected(LabelSelector selector) {
             String path = Kind.of(Pod.class).path(autoscaler.getMetadata().getNamespace()) + "?labelSelector="
-                    + URLEncoder.encode(SelectorText.of(selector), StandardCharsets.UTF_8);
+                    + URLEncoder.encode(Selectors.format(selector), StandardCharsets.UTF_8);
             return api.list(path, Pod.class).items();
         }
 
@@ -149,7 +149,7 @@ public final class Present {
         private Stream<LabelSelector> selector(HorizontalPodAutoscaler other) {
             try {
                 String text = Target.read(api, plurals, other).selector();
-                return text.isEmpty() ? Stream.empty() : Stream.of(SelectorText.parse(text));
+                return text.isEmpty() ? Stream.empty() : Stream.of(Selectors.parse(text));
             } catch (KubernetesClientException | IllegalArgumentException e) {
                 return Stream.empty();
             }

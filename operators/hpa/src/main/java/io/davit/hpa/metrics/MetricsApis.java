@@ -5,7 +5,7 @@ import io.davit.hpa.decision.Metrics;
 import io.davit.hpa.decision.Sample;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.match.SelectorKeys;
-import io.davit.operator.runtime.match.SelectorText;
+import io.davit.operator.runtime.match.Selectors;
 import io.davit.operator.runtime.match.Selectors;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.Quantity;
@@ -216,10 +216,10 @@ public final class MetricsApis implements Metrics {
             String first, @Nullable LabelSelector one, String second, @Nullable LabelSelector other) {
         List<String> parts = new ArrayList<>();
         if (one != null) {
-            parts.add(first + "=" + URLEncoder.encode(SelectorText.of(one), StandardCharsets.UTF_8));
+            parts.add(first + "=" + URLEncoder.encode(Selectors.format(one), StandardCharsets.UTF_8));
         }
         if (other != null) {
-            parts.add(second + "=" + URLEncoder.encode(SelectorText.of(other), StandardCharsets.UTF_8));
+            parts.add(second + "=" + URLEncoder.encode(Selectors.format(other), StandardCharsets.UTF_8));
         }
         return parts.isEmpty() ? "" : "?" + String.join("&", parts);
     }

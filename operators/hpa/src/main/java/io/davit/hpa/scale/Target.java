@@ -3,7 +3,7 @@ package io.davit.hpa.scale;
 import io.davit.hpa.decision.Workload;
 import io.davit.hpa.metrics.Plurals;
 import io.davit.operator.runtime.api.ApiClient;
-import io.davit.operator.runtime.match.SelectorText;
+import io.davit.operator.runtime.match.Selectors;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.autoscaling.v1.Scale;
@@ -68,7 +68,7 @@ public record Target(String path, Scale scale) {
         }
         LabelSelector selector;
         try {
-            selector = SelectorText.parse(text);
+            selector = Selectors.parse(text);
         } catch (IllegalArgumentException e) {
             return without(Workload.Problem.unreadable(String.valueOf(e.getMessage())));
         }

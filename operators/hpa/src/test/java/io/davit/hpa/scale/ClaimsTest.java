@@ -2,7 +2,7 @@ package io.davit.hpa.scale;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.davit.operator.runtime.match.SelectorText;
+import io.davit.operator.runtime.match.Selectors;
 import io.davit.operator.runtime.watch.Key;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
@@ -26,7 +26,7 @@ class ClaimsTest {
     }
 
     private void put(String autoscaler, String selector) {
-        claims.put(Key.parse(autoscaler), SelectorText.parse(selector));
+        claims.put(Key.parse(autoscaler), Selectors.parse(selector));
     }
 
     @Test

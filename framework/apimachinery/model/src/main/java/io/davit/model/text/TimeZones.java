@@ -25,6 +25,15 @@ public final class TimeZones {
 
     private TimeZones() {}
 
+    /**
+     * Resolves a name of the time zone database, or else an ID that {@link ZoneId#of} accepts, such as {@code +02:00}.
+     *
+     * @throws java.time.DateTimeException if it is neither
+     */
+    public static ZoneId ofNameOrOffset(String name) {
+        return find(name).orElseGet(() -> ZoneId.of(name));
+    }
+
     /** The zone of a name, in the letters of the database; the empty name is UTC. */
     public static Optional<ZoneId> find(String name) {
         if (name.isEmpty()) {

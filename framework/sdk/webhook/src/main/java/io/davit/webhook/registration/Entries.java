@@ -1,6 +1,6 @@
 package io.davit.webhook.registration;
 
-import io.davit.operator.runtime.match.SelectorText;
+import io.davit.operator.runtime.match.Selectors;
 import io.davit.webhook.review.AdmissionWebhook;
 import io.davit.webhook.review.ReviewEndpoint;
 import io.fabric8.kubernetes.api.model.LabelSelector;
@@ -54,7 +54,7 @@ public final class Entries {
                 .withMatchPolicy("Equivalent")
                 .withFailurePolicy(webhook.failurePolicy().name())
                 .withObjectSelector(
-                        webhook.selector().isEmpty() ? new LabelSelector() : SelectorText.parse(webhook.selector()));
+                        webhook.selector().isEmpty() ? new LabelSelector() : Selectors.parse(webhook.selector()));
     }
 
     private static ValidatingWebhook scoped(ValidatingWebhookBuilder entry, Scope scope) {

@@ -1,5 +1,7 @@
 package io.davit.builtin.batch;
 
+import java.time.ZoneOffset;
+import io.davit.model.cron.CronSchedule;
 import io.davit.builtin.kind.KindStrategy;
 import io.davit.builtin.pods.AlphaFields;
 import io.davit.builtin.pods.PodWarnings;
@@ -100,9 +102,10 @@ final class CronJobStrategy extends KindStrategy {
     }
 
     private static void schedule(Field schedule, boolean hadZone, Field zone, Rules rules) {
-        String problem = CronSchedule.problem(schedule.text());
-        if (!problem.isEmpty()) {
-            rules.invalid(schedule, problem);
+        try {
+            CronSchedule.parse(schedule.text(), ZoneOffset.UTC);
+        } catch (IllegalArgumentException e) {
+            rules.invalid(schedule, String.valueOf(e.getMessage()));
         }
         if (!schedule.text().contains("TZ")) {
             return;

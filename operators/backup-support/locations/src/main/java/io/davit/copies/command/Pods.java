@@ -3,7 +3,7 @@ package io.davit.copies.command;
 import io.davit.copies.BackupException;
 import io.davit.copies.Permission;
 import io.davit.copies.Trouble;
-import io.davit.operator.runtime.match.SelectorText;
+import io.davit.operator.runtime.match.Selectors;
 import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.ContainerStateWaiting;
 import io.fabric8.kubernetes.api.model.LabelSelector;
@@ -104,7 +104,7 @@ public final class Pods {
                 throw new BackupException(
                         "NoReadyPod",
                         "no pod in %s with the labels %s is ready, so the command can run in none"
-                                .formatted(namespace, SelectorText.of(selector)));
+                                .formatted(namespace, Selectors.format(selector)));
             }
             pause();
         }

@@ -2,7 +2,7 @@ package io.davit.copies.schedule;
 
 import io.davit.crds.backup.Backup.ConcurrencyPolicy;
 import io.davit.operator.Now;
-import io.davit.operator.runtime.schedule.CronSchedule;
+import io.davit.model.cron.CronSchedule;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Collections;
@@ -43,11 +43,11 @@ public record Due(Optional<Instant> start, Instant last, long missed) {
      */
     public static Due of(
             Rules rules, CronSchedule schedule, Instant before, Collection<Instant> runs, boolean busy, Now now) {
-        schedule.after(now.instant()).ifPresent(now::reached);
         Instant told = now.reached(before) ? before : now.instant();
         List<Instant> started = runs.stream().filter(now::reached).toList();
         Instant settled =
                 Collections.max(Stream.concat(Stream.of(told), started.stream()).toList());
+        schedule.next(settled, now.instant()).ifPresent(now::reached);
         Optional<Instant> latest = schedule.latest(settled, now.instant());
         if (rules.suspend()) {
             return new Due(Optional.empty(), latest.orElse(settled), 0);

@@ -7,7 +7,7 @@ import io.davit.operator.runtime.controller.Cluster;
 import io.davit.operator.runtime.controller.Controller;
 import io.davit.operator.runtime.event.EventRecorder;
 import io.davit.operator.runtime.match.SelectorKeys;
-import io.davit.operator.runtime.match.SelectorText;
+import io.davit.operator.runtime.match.Selectors;
 import io.davit.operator.runtime.match.Selectors;
 import io.davit.operator.runtime.watch.Key;
 import io.davit.operator.runtime.watch.Watched;
@@ -168,7 +168,7 @@ public final class Budgets implements Controller {
 
     private static String unmanaged(PodDisruptionBudget budget) {
         return "Pods selected by this PodDisruptionBudget (selector: %s) were found to be unmanaged. As a result, the status of the PDB cannot be calculated correctly, which may result in undefined behavior. To account for these pods please set \".spec.minAvailable\" field of the PDB to an integer value."
-                .formatted(SelectorText.of(budget.getSpec().getSelector()));
+                .formatted(Selectors.format(budget.getSpec().getSelector()));
     }
 
     /** The namespace stands twice, as kube-controller-manager has it. */

@@ -1,5 +1,13 @@
 package io.davit.operator.runtime.match;
 
+import java.util.stream.Stream;
+import java.util.stream.Collectors;
+import java.util.Locale;
+import java.util.List;
+import java.util.LinkedHashMap;
+import java.util.ArrayList;
+import io.davit.model.selector.Requirement;
+import io.davit.model.error.ApiException;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.LabelSelectorRequirement;
 import java.util.Map;
@@ -32,6 +40,65 @@ public final class Selectors {
             case "Exists" -> value != null;
             case "DoesNotExist" -> value == null;
             default -> false;
+        };
+    }
+
+    /**
+     * Converts the string form, such as {@code app=web,tier in (a,b),!old}, to {@code matchLabels} and {@code matchExpressions}.
+     *
+     * @throws IllegalArgumentException if it is invalid, or uses {@code <} or {@code >}, which have no structured form
+     */
+    public static LabelSelector parse(String text) {
+        Map<String, String> labels = new LinkedHashMap<>();
+        List<LabelSelectorRequirement> expressions = new ArrayList<>();
+        for (Requirement each : requirements(text)) {
+            boolean equality = each.operator() == Requirement.Operator.EQUALS
+                    || each.operator() == Requirement.Operator.DOUBLE_EQUALS;
+            if (!equality || labels.putIfAbsent(each.key(), each.values().getFirst()) != null) {
+                expressions.add(new LabelSelectorRequirement(each.key(), operator(each), each.values()));
+            }
+        }
+        return new LabelSelector(expressions, labels);
+    }
+
+    private static List<Requirement> requirements(String text) {
+        try {
+            return io.davit.model.selector.LabelSelector.parse(text).requirements();
+        } catch (ApiException e) {
+            throw new IllegalArgumentException("couldn't parse the selector string \"" + text + "\": " + e.message(), e);
+        }
+    }
+
+    private static String operator(Requirement requirement) {
+        return switch (requirement.operator()) {
+            case IN, EQUALS, DOUBLE_EQUALS -> "In";
+            case NOT_IN, NOT_EQUALS -> "NotIn";
+            case EXISTS -> "Exists";
+            case DOES_NOT_EXIST -> "DoesNotExist";
+            case GREATER, LESS ->
+                throw new IllegalArgumentException("\"" + requirement + "\" isn't supported in label selectors");
+        };
+    }
+
+    /** Returns the string form, as used in the {@code labelSelector} query parameter. */
+    public static String format(LabelSelector selector) {
+        Stream<String> labels = selector.getMatchLabels() == null
+                ? Stream.empty()
+                : selector.getMatchLabels().entrySet().stream().map(each -> each.getKey() + "=" + each.getValue());
+        return Stream.concat(labels, selector.getMatchExpressions().stream().map(Selectors::format))
+                .collect(Collectors.joining(","));
+    }
+
+    private static String format(LabelSelectorRequirement requirement) {
+        return switch (requirement.getOperator()) {
+            case "Exists" -> requirement.getKey();
+            case "DoesNotExist" -> "!" + requirement.getKey();
+            default ->
+                "%s %s (%s)"
+                        .formatted(
+                                requirement.getKey(),
+                                requirement.getOperator().toLowerCase(Locale.ROOT),
+                                String.join(",", requirement.getValues()));
         };
     }
 }

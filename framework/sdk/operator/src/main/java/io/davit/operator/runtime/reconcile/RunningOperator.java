@@ -9,7 +9,7 @@ import io.davit.operator.runtime.event.EventRecorder;
 import io.davit.operator.runtime.explain.Explanation;
 import io.davit.operator.runtime.explain.Explanations;
 import io.davit.operator.runtime.lead.NotLeadingException;
-import io.davit.operator.runtime.match.SelectorText;
+import io.davit.operator.runtime.match.Selectors;
 import io.davit.operator.runtime.match.Selectors;
 import io.davit.operator.runtime.metrics.QueueMeters;
 import io.davit.operator.runtime.schedule.Alarms;
@@ -22,7 +22,7 @@ import io.davit.operator.runtime.watch.Change;
 import io.davit.operator.runtime.watch.Key;
 import io.davit.operator.runtime.watch.Watched;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.LabelSelector;
+import io.davit.model.selector.LabelSelector;
 import io.micrometer.observation.Observation;
 import java.time.Duration;
 import java.time.Instant;
@@ -191,8 +191,8 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
                 ? Optional.empty()
                 : operator.api().find(operator.kind(), key.namespace(), key.name());
         if (stays.isPresent()) {
-            LabelSelector selector = SelectorText.parse(operator.plan().selector());
-            if (Selectors.match(selector, stays.get().getMetadata().getLabels())) {
+            LabelSelector selector = LabelSelector.parse(operator.plan().selector());
+            if (selector.matches(Objects.requireNonNullElse(stays.get().getMetadata().getLabels(), Map.of()))) {
                 return; // the watch is behind, and will report it
             }
             Reconciled<P> done = departure.run(stays.get(), true);

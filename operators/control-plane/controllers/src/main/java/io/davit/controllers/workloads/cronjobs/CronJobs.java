@@ -34,11 +34,17 @@ public final class CronJobs implements Controller {
                         .filter(owner -> owner.getKind().equals("CronJob"))
                         .map(owner -> new Key(job.getMetadata().getNamespace(), owner.getName()))
                         .orElse(null));
+        ScheduleChanges changes = new ScheduleChanges();
+        crons.onChange(change -> {
+            if (change.after() == null) {
+                changes.forget(change.object());
+            }
+        });
         return Writer.retrying(key -> crons.get(key)
                 .map(cron -> new CronStep(
                                 cluster,
                                 cron,
-                                Dependents.controlled(jobs, cron.getMetadata().getUid()))
+                                Dependents.controlled(jobs, cron.getMetadata().getUid()), changes.lastChange(cron, cluster.now()))
                         .take())
                 .orElse(Next.change()));
     }

@@ -1,12 +1,13 @@
 package io.davit.controllers.workloads.cronjobs;
 
+import io.davit.model.text.TimeZones;
 import io.davit.controllers.workloads.Owners;
 import io.davit.controllers.workloads.Writer;
 import io.davit.operator.runtime.api.Kind;
 import io.davit.operator.runtime.controller.Cluster;
 import io.davit.operator.runtime.controller.Controller.Next;
 import io.davit.operator.runtime.event.EventRecorder;
-import io.davit.operator.runtime.schedule.CronSchedule;
+import io.davit.model.cron.CronSchedule;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectReference;
 import io.fabric8.kubernetes.api.model.ObjectReferenceBuilder;
@@ -45,11 +46,14 @@ final class CronStep {
     private final CronJobSpec spec;
     private final List<Job> jobs;
     private final Instant now;
+    private final Instant rescheduled;
     private final List<ObjectReference> active;
     private @Nullable String lastSchedule;
     private @Nullable String lastSuccess;
 
-    CronStep(Cluster cluster, CronJob cron, List<Job> jobs) {
+    /** @param rescheduled when the schedule or time zone last changed; no Job starts for an earlier time */
+    CronStep(Cluster cluster, CronJob cron, List<Job> jobs, Instant rescheduled) {
+        this.rescheduled = rescheduled;
         this.cluster = cluster;
         this.writer = new Writer(cluster.api());
         this.cron = cron;
@@ -116,49 +120,57 @@ final class CronStep {
 
     /** Starts the Job that is due, and says when the next one is. */
     private Next start() {
-        CronSchedule schedule;
-        ZoneId zone;
-        try {
-            zone = spec.getTimeZone() == null ? ZoneId.systemDefault() : ZoneId.of(spec.getTimeZone());
-        } catch (DateTimeException e) {
-            String message = "invalid timeZone: \"%s\": %s".formatted(spec.getTimeZone(), e.getMessage());
+        String zoneName = spec.getTimeZone();
+        Optional<ZoneId> zone = zoneName == null ? Optional.of(ZoneId.systemDefault()) : TimeZones.find(zoneName);
+        if (zone.isEmpty()) {
+            String message = "invalid timeZone: \"%s\": unknown time zone %s".formatted(zoneName, zoneName);
             record(EventRecorder.Type.Warning, "UnknownTimeZone", message);
             return Next.change();
         }
+        CronSchedule schedule;
         try {
-            schedule = CronSchedule.parse(spec.getSchedule(), zone);
-        } catch (IllegalArgumentException | DateTimeException e) {
+            schedule = CronSchedule.parse(spec.getSchedule(), zone.get());
+        } catch (IllegalArgumentException e) {
             String message = "unparseable schedule: \"%s\" : %s".formatted(spec.getSchedule(), e.getMessage());
             record(EventRecorder.Type.Warning, "UnparseableSchedule", message);
             return Next.change();
         }
         Instant since = earliest();
-        schedule.latest(since, now).ifPresent(time -> startAt(time, schedule, since, zone));
-        return schedule.after(now)
-                .map(time -> Next.after(Duration.between(now, time)))
-                .orElse(Next.change());
+        schedule.latest(since, now)
+                .filter(time -> time.isAfter(rescheduled))
+                .ifPresent(time -> startAt(time, schedule, since, zone.get()));
+        Optional<Instant> next = schedule.next(earliest(), now);
+        if (next.isEmpty()) {
+            String message = "invalid schedule: %s : it does not occur within five years".formatted(spec.getSchedule());
+            record(EventRecorder.Type.Warning, "InvalidSchedule", message);
+            return Next.change();
+        }
+        return Next.after(Duration.between(now, next.get()));
     }
 
     private Instant earliest() {
         String last = lastSchedule != null ? lastSchedule : cron.getMetadata().getCreationTimestamp();
         Instant since = Instant.parse(last);
         Long deadline = spec.getStartingDeadlineSeconds();
-        Instant limit = deadline == null ? Instant.MIN : now.minusSeconds(deadline);
-        return since.isAfter(limit) ? since : limit;
+        // Compared in seconds: the deadline may exceed the range of Instant.
+        return deadline == null || Duration.between(since, now).toSeconds() < deadline ? since : now.minusSeconds(deadline);
     }
 
     private void startAt(Instant time, CronSchedule schedule, Instant since, ZoneId zone) {
-        if (schedule.hasMoreThan(MANY, since, now)) {
+        if (schedule.count(since, now, MANY + 1) > MANY) {
             record(
                     EventRecorder.Type.Warning,
                     "TooManyMissedTimes",
                     "too many missed start times. Set or decrease .spec.startingDeadlineSeconds or check clock skew");
         }
         Long deadline = spec.getStartingDeadlineSeconds();
-        if (deadline != null && time.plusSeconds(deadline).isBefore(now)) {
+        if (deadline != null && Duration.between(time, now).compareTo(Duration.ofSeconds(deadline)) > 0) {
             String missed = DateTimeFormatter.RFC_1123_DATE_TIME.format(time.atZone(ZoneOffset.UTC));
             record(EventRecorder.Type.Warning, "MissSchedule", "Missed scheduled time to start a job: " + missed);
             return;
+        }
+        if (active.stream().anyMatch(each -> jobName(time).equals(each.getName()))) {
+            return; // names have a resolution of one minute, and @every can be shorter
         }
         if ("Forbid".equals(spec.getConcurrencyPolicy()) && !active.isEmpty()) {
             record(
@@ -211,13 +223,17 @@ final class CronStep {
                 .build());
     }
 
+    private String jobName(Instant time) {
+        return cron.getMetadata().getName() + "-" + time.getEpochSecond() / 60;
+    }
+
     private Job job(Instant time, ZoneId zone) {
         ObjectMeta template =
                 Objects.requireNonNullElseGet(spec.getJobTemplate().getMetadata(), ObjectMeta::new);
         return new JobBuilder()
                 .withNewMetadata()
                 .withNamespace(cron.getMetadata().getNamespace())
-                .withName(cron.getMetadata().getName() + "-" + time.getEpochSecond() / 60)
+                .withName(jobName(time))
                 .withLabels(template.getLabels())
                 .withAnnotations(template.getAnnotations())
                 .addToAnnotations(SCHEDULED, DateTimeFormatter.ISO_OFFSET_DATE_TIME.format(time.atZone(zone)))

@@ -9,25 +9,25 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class SelectorTextTest {
+class SelectorsTest {
 
     @Test
     void readsLabelsAndExpressions() {
-        LabelSelector selector = SelectorText.parse("app=web,tier in (front,back),!old,app!=db");
+        LabelSelector selector = Selectors.parse("app=web,tier in (front,back),!old,app!=db");
 
         assertThat(selector.getMatchLabels()).isEqualTo(Map.of("app", "web"));
-        assertThat(SelectorText.of(selector)).isEqualTo("app=web,tier in (front,back),!old,app notin (db)");
+        assertThat(Selectors.format(selector)).isEqualTo("app=web,app notin (db),!old,tier in (back,front)");
     }
 
     @Test
     void twoValuesOfOneLabelMatchNothing() {
-        assertThat(Selectors.match(SelectorText.parse("app=web,app=db"), Map.of("app", "web")))
+        assertThat(Selectors.match(Selectors.parse("app=web,app=db"), Map.of("app", "web")))
                 .isFalse();
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"=web", "app in", "a b", "app=(web)"})
+    @ValueSource(strings = {"=web", "app in", "a b", "app=(web)", "app=web,", "app=a/b", "size>1"})
     void refusesWhatIsNoSelector(String text) {
-        assertThatThrownBy(() -> SelectorText.parse(text)).isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> Selectors.parse(text)).isInstanceOf(IllegalArgumentException.class);
     }
 }

@@ -1,0 +1,102 @@
+package io.davit.model.cron;
+
+import io.davit.model.json.Json;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+/**
+ * Parses one field of a cron expression: a comma-separated list of ranges, each with an optional step.
+ *
+ * @param names of the values from {@code min} upward
+ */
+record CronField(int min, int max, List<String> names) {
+
+    static final CronField MINUTE = new CronField(0, 59, List.of());
+    static final CronField HOUR = new CronField(0, 23, List.of());
+    static final CronField DAY_OF_MONTH = new CronField(1, 31, List.of());
+    static final CronField MONTH = new CronField(
+            1, 12, List.of("jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov", "dec"));
+    static final CronField DAY_OF_WEEK = new CronField(0, 6, List.of("sun", "mon", "tue", "wed", "thu", "fri", "sat"));
+
+    /** @param wildcard whether it is {@code *} or {@code ?} with a step of 1 */
+    record Range(BitSet values, boolean wildcard) {}
+
+    static List<String> elements(String field) {
+        return Stream.of(field.split(",", -1)).filter(each -> !each.isEmpty()).toList();
+    }
+
+    BitSet values(String field) {
+        BitSet values = new BitSet();
+        elements(field).forEach(element -> values.or(range(element).values()));
+        return values;
+    }
+
+    Range range(String text) {
+        String[] rangeAndStep = text.split("/", -1);
+        String[] bounds = rangeAndStep[0].split("-", -1);
+        boolean all = bounds[0].equals("*") || bounds[0].equals("?");
+        long start = all ? min : value(bounds[0]);
+        if (!all && bounds.length > 2) {
+            throw new IllegalArgumentException("too many hyphens: " + text);
+        }
+        long end = all ? max : bounds.length == 2 ? value(bounds[1]) : start;
+        if (rangeAndStep.length > 2) {
+            throw new IllegalArgumentException("too many slashes: " + text);
+        }
+        long step = 1;
+        if (rangeAndStep.length == 2) {
+            step = number(rangeAndStep[1]);
+            end = bounds.length == 1 ? max : end;
+        }
+        check(text, start, end, step);
+        BitSet values = new BitSet();
+        for (long value = start; value <= end; value += Math.min(step, max + 1L)) {
+            values.set((int) value);
+        }
+        return new Range(values, all && step == 1);
+    }
+
+    private void check(String text, long start, long end, long step) {
+        String problem;
+        if (start < min) {
+            problem = "beginning of range (" + start + ") below minimum (" + min + ")";
+        } else if (end > max) {
+            problem = "end of range (" + end + ") above maximum (" + max + ")";
+        } else if (start > end) {
+            problem = "beginning of range (" + start + ") beyond end of range (" + end + ")";
+        } else if (step == 0) {
+            problem = "step of range should be a positive number";
+        } else {
+            return;
+        }
+        throw new IllegalArgumentException(problem + ": " + text);
+    }
+
+    long value(String text) {
+        int index = names.indexOf(text.toLowerCase(Locale.ROOT));
+        return index < 0 ? number(text) : (long) min + index;
+    }
+
+    private static long number(String text) {
+        if (!text.matches("[-+]?[0-9]+")) {
+            throw notAnInteger(text, "invalid syntax");
+        }
+        long number;
+        try {
+            number = Long.parseLong(text);
+        } catch (NumberFormatException e) {
+            throw notAnInteger(text, "value out of range");
+        }
+        if (number < 0) {
+            throw new IllegalArgumentException("negative number (" + number + ") not allowed: " + text);
+        }
+        return number;
+    }
+
+    private static IllegalArgumentException notAnInteger(String text, String reason) {
+        return new IllegalArgumentException(
+                "failed to parse int from " + text + ": strconv.Atoi: parsing " + Json.quote(text) + ": " + reason);
+    }
+}
