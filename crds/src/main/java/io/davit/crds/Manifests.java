@@ -7,24 +7,24 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** The definitions of the bundled operators' kinds and the rules for them, as administrators apply them. */
+/** Provides the CRDs and admission policies of the bundled operators as YAML manifests. */
 public final class Manifests {
 
     private static final List<String> BACKUP = List.of("backups", "backupruns", "backuplocations", "restores");
     private static final List<String> ETCD =
             List.of("etcdsnapshots", "etcdsnapshotschedules", "etcdmaintenances", "etcdrestores");
 
-    /** A file of its own, because two charts install it. */
+    /** A separate file, because two charts install it. */
     private static final String LOCATION_POLICY = "backuplocations.davit.io.yaml";
 
     private Manifests() {}
 
-    /** Those of the backup operator, as YAML. */
+    /** Returns the CRDs of the backup operator. */
     public static String ofBackups() {
         return join(BACKUP);
     }
 
-    /** Those that the etcd snapshot operator has besides, as YAML. */
+    /** Returns the additional CRDs of the etcd snapshot operator. */
     public static String ofEtcdSnapshots() {
         return join(ETCD);
     }
@@ -34,9 +34,10 @@ public final class Manifests {
     }
 
     /**
-     * The rules by which nobody gets more through an operator than by own rights, as YAML. Whoever runs the operator installs them.
+     * Returns the admission policies that prevent privilege escalation through an operator. They must be installed with
+     * the operator.
      *
-     * @param operators the class beside which they are
+     * @param operators the class whose package contains the policy files
      */
     public static String ofAccess(Class<?> operators) {
         String own = read(operators, "access.yaml");

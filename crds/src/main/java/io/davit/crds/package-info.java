@@ -1,4 +1,4 @@
-/** The kinds of the bundled operators. */
+/** The custom resources of the bundled operators. */
 @NullMarked
 package io.davit.crds;
 

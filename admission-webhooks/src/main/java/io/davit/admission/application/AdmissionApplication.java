@@ -28,10 +28,10 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 
 /**
- * Evaluates admission policies for a cluster's API server, and for the objects that the cluster has already. With the argument {@code watchdog} it is the
- * {@linkplain WatchdogApplication watchdog} instead.
+ * Evaluates admission policies as a webhook, and scans a cluster's existing objects. With the argument {@code
+ * watchdog}, runs the {@linkplain WatchdogApplication watchdog} instead.
  *
- * <p>An application that imports this class may add beans: {@link JavaPolicy policies in Java}, and any {@code @Webhook}.
+ * <p>An application that imports this class may add beans: {@link JavaPolicy Java policies}, and any {@code @Webhook}.
  */
 @SpringBootConfiguration(proxyBeanMethods = false)
 @EnableAutoConfiguration
@@ -47,7 +47,9 @@ public class AdmissionApplication {
         (List.of(arguments).contains("watchdog") ? WatchdogApplication.builder() : builder()).run(arguments);
     }
 
-    /** @param more classes with further beans */
+    /**
+     * @param more additional configuration classes
+     */
     public static SpringApplicationBuilder builder(Class<?>... more) {
         return new SpringApplicationBuilder(AdmissionApplication.class)
                 .sources(more)
@@ -74,7 +76,7 @@ public class AdmissionApplication {
         return new ApiClient(client, json, properties.requestTimeout());
     }
 
-    /** Nobody is answered before all are known: a missing parameter would change verdicts. */
+    /** Syncs the caches before any review is served, because a missing parameter would change the results. */
     @Bean
     WatchedObjects watchedObjects(ApiClient api, PolicySet policies) {
         WatchedObjects watched = new WatchedObjects(api, policies.needed());

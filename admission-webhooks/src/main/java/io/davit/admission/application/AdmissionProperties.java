@@ -10,15 +10,15 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * Which policies the service evaluates.
+ * Configuration properties of the admission webhook service.
  *
- * @param ready Ready-made policies by name: true, false, or an action of its own.
- * @param action What follows when an object breaks a policy that has no action or binding of its own.
+ * @param ready Ready-made policies by name. Each value is true, false, or an action.
+ * @param action Validation action for policies that have no action or binding of their own.
  * @param parameters Parameters of ready-made policies.
- * @param directory Files with further policies, bindings, parameters and exceptions.
- * @param failurePolicy What becomes of a write while the API server cannot ask.
- * @param scan How the objects that exist already are judged.
- * @param watchdog When the webhooks are withdrawn.
+ * @param directory Directory with additional policies, bindings, parameters and exceptions.
+ * @param failurePolicy How the API server treats a request if the webhook is unavailable.
+ * @param scan Background scan of existing objects.
+ * @param watchdog Watchdog that unregisters unresponsive webhooks.
  */
 @ConfigurationProperties("davit.admission")
 public record AdmissionProperties(
@@ -33,10 +33,10 @@ public record AdmissionProperties(
     /**
      * The background scan.
      *
-     * @param enabled Whether there is one.
-     * @param interval Pause between two scans.
-     * @param maxResultsPerNamespace How many results a report lists; all are counted.
-     * @param maxResults How many results all reports list together.
+     * @param enabled Whether to scan existing objects.
+     * @param interval Delay between scans.
+     * @param maxResultsPerNamespace Maximum number of results listed in one report. All results are counted.
+     * @param maxResults Maximum number of results listed across all reports.
      */
     public record Scanning(
             @DefaultValue("true") boolean enabled,
@@ -47,8 +47,8 @@ public record AdmissionProperties(
     /**
      * The watchdog.
      *
-     * @param interval Pause between two probes.
-     * @param patience How long nobody may answer.
+     * @param interval Delay between probes.
+     * @param patience How long the webhooks may be unresponsive before they are unregistered.
      */
     public record Watching(
             @DefaultValue("5s") Duration interval,

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Scans the cluster now and then, and keeps the last reports in memory. Nothing is written to the cluster. */
+/** Scans the cluster periodically and keeps the latest reports in memory. Writes nothing to the cluster. */
 final class BackgroundScan implements Runnable {
 
     private static final Logger LOG = LoggerFactory.getLogger(BackgroundScan.class);
@@ -60,7 +60,7 @@ final class BackgroundScan implements Runnable {
         Scan.run(policies, cluster, reports);
         last = reports;
         tallies = reports.tallies();
-        // Gauges stay from scan to scan: a scrape that sees one being replaced gets it twice, and fails.
+        // Reuse gauges across scans: a scrape during a replacement would see a duplicate and fail.
         results.register(tallies.keySet().stream()
                 .<MultiGauge.Row<?>>map(each -> MultiGauge.Row.of(
                         Tags.of("policy", each.policy(), "result", each.status().name()),

@@ -20,12 +20,14 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Reads the policies that the properties name. Any mistake stops the start, so that an upgrade leaves the replicas before it running. */
+/** Loads the configured policies. Any error fails startup, so that a bad upgrade leaves the old replicas running. */
 final class ConfiguredPolicies {
 
     private ConfiguredPolicies() {}
 
-    /** @param beans policies in Java beside the ready-made ones; one without a binding is bound with the usual action */
+    /**
+     * @param beans additional Java policies; one without a binding is bound with the default action
+     */
     static PolicySet read(AdmissionProperties properties, List<JavaPolicy> beans, Clock clock) {
         try {
             List<Manifest> manifests =
@@ -80,7 +82,7 @@ final class ConfiguredPolicies {
                         policy, "must be true, false, Deny, Warn or Audit, not '" + value + "'"));
     }
 
-    /** Each file of a mounted ConfigMap, whatever its name ends with; the kubelet's own entries begin with dots. */
+    /** Reads every file of a mounted ConfigMap, regardless of extension, except the kubelet's dot files. */
     private static List<Manifest> files(Path directory) {
         try (Stream<Path> files = Files.list(directory)) {
             return files.filter(file -> Files.isRegularFile(file)

@@ -9,7 +9,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
 
-/** Runs a task in a thread of its own, with pauses, while the application runs. A failure is logged, and the task runs again within a minute. */
+/** Runs a task periodically on a dedicated thread. A failure is logged and retried within a minute. */
 final class Repeated implements SmartLifecycle {
 
     private static final Logger LOG = LoggerFactory.getLogger(Repeated.class);
@@ -44,7 +44,7 @@ final class Repeated implements SmartLifecycle {
                 Thread.sleep(runOnce() ? pause : Collections.min(List.of(pause, AFTER_FAILURE)));
             }
         } catch (InterruptedException e) {
-            // The application stops.
+            // The application is shutting down.
         }
     }
 

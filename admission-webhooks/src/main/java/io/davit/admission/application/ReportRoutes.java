@@ -14,8 +14,8 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * Serves the reports of the last scan at {@code /policyreports}. They tell of all namespaces, so they go only to the pod's own loopback address: that takes
- * the right to {@code kubectl port-forward}.
+ * Serves the latest scan reports at {@code /policyreports}. They cover all namespaces, so they are served only on the
+ * pod's loopback address, which requires permission for {@code kubectl port-forward}.
  */
 @RestController
 final class ReportRoutes {
@@ -38,7 +38,7 @@ final class ReportRoutes {
                 .orElseGet(() -> text(HttpStatus.SERVICE_UNAVAILABLE, "no scan has come to its end yet"));
     }
 
-    /** Not the whole loopback range: sidecars of service meshes forward others' requests from addresses in it. */
+    /** Does not accept the whole loopback range, because service mesh sidecars forward remote requests from it. */
     static boolean isLocal(@Nullable InetSocketAddress peer) {
         InetAddress address = peer == null ? null : peer.getAddress();
         return address != null

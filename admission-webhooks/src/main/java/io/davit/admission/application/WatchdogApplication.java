@@ -13,7 +13,7 @@ import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 
-/** Withdraws the service's webhooks when nobody answers them. It has no server, and reads no policy. */
+/** Unregisters the service's webhooks when they stop responding. It runs no server and loads no policies. */
 @ImportAutoConfiguration(OperatorAutoConfiguration.class)
 @EnableConfigurationProperties({AdmissionProperties.class, WebhookProperties.class})
 final class WatchdogApplication {

@@ -1,4 +1,4 @@
-/** The admission webhook service and its watchdog as applications, for any cluster. */
+/** The standalone admission webhook service and its watchdog, for any Kubernetes cluster. */
 @NullMarked
 package io.davit.admission.application;
 

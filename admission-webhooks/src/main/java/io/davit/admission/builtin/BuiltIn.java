@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import tools.jackson.databind.node.ObjectNode;
 
-/** A built-in kind, in a version that needs no conversion to be defaulted and validated. */
+/** A built-in kind, in a version that can be defaulted and validated without conversion. */
 public record BuiltIn(BuiltInKind kind, KindCodec codec) {
 
     private static final Map<GroupVersionKind, BuiltInKind> KINDS = BuiltInKinds.load().all().stream()
@@ -32,9 +32,9 @@ public record BuiltIn(BuiltInKind kind, KindCodec codec) {
     }
 
     /**
-     * A copy with defaults. Fields of newer releases of Kubernetes stay.
+     * Returns a copy with defaults applied. Fields of newer Kubernetes releases are preserved.
      *
-     * @throws ApiException when a field has the wrong type
+     * @throws ApiException if a field has the wrong type
      */
     public ObjectNode withDefaults(ObjectNode object) {
         codec.decode(object);
@@ -44,9 +44,9 @@ public record BuiltIn(BuiltInKind kind, KindCodec codec) {
     }
 
     /**
-     * A copy as it would be created.
+     * Returns a copy as the API server would create it.
      *
-     * @throws ApiException when it has unknown fields or is invalid
+     * @throws ApiException if the object has unknown fields or is invalid
      */
     public ObjectNode validated(ObjectNode object) {
         Decoded decoded = codec.decode(object);

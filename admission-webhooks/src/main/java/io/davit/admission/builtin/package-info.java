@@ -1,4 +1,4 @@
-/** What an API server does to objects of the built-in kinds, without a server. */
+/** Defaulting and validation of built-in kinds without an API server. */
 @NullMarked
 package io.davit.admission.builtin;
 

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** An empty API server in this JVM, which says what would become of an object. */
+/** An empty in-process API server for dry runs of manifests. */
 final class ApiLayer implements AutoCloseable {
 
     private static final int CONFLICT = 409;
@@ -40,7 +40,7 @@ final class ApiLayer implements AutoCloseable {
     private static final int POLLS = 1_000;
     private static final long POLL_NANOS = 10_000_000;
 
-    /** They refuse pods that name a class which the cluster may have. */
+    /** Admission plugins that would reject pods for referencing a class that may exist in the real cluster. */
     private static final List<String> OF_THE_CLUSTER = List.of("Priority", "RuntimeClass");
 
     private final String token = UUID.randomUUID().toString();
@@ -60,7 +60,7 @@ final class ApiLayer implements AutoCloseable {
                 .build();
     }
 
-    /** Where the objects of a kind are. */
+    /** The resource and scope of a kind. */
     record Resource(GroupVersionResource resource, boolean namespaced) {
 
         String path(String namespace) {
@@ -91,7 +91,7 @@ final class ApiLayer implements AutoCloseable {
         }
     }
 
-    /** Null when there is no such kind. */
+    /** Returns null for an unknown kind. */
     @Nullable
     Resource resource(GroupVersionKind kind) {
         Resource found = known.get(kind);
@@ -117,14 +117,14 @@ final class ApiLayer implements AutoCloseable {
         return null;
     }
 
-    /** The object as it would be created, with all defaults, or as it would be if it is there already. */
+    /** Creates the object as a dry run, or updates it if it exists, and returns it with defaults. */
     Answer rehearse(String path, ObjectNode object) {
         String rehearsal = "dryRun=All&fieldValidation=Strict";
         Answer created = send("POST", path + "?" + rehearsal, "application/json", object);
         return created.code() == CONFLICT ? apply(path, object, rehearsal) : created;
     }
 
-    /** Makes the object, or brings it up to date. */
+    /** Creates or updates the object. */
     Answer apply(String path, ObjectNode object) {
         return apply(path, object, "fieldValidation=Strict");
     }
@@ -134,7 +134,7 @@ final class ApiLayer implements AutoCloseable {
         return send("PATCH", one, "application/apply-patch+yaml", object);
     }
 
-    /** A namespace. Objects may be for one that the cluster has already: here it is made. */
+    /** Returns a namespace, creating it if necessary, because it may exist in the real cluster. */
     Answer namespace(String name) {
         Answer present = get("/api/v1/namespaces/" + segment(name));
         if (present.isOk()) {
@@ -145,7 +145,7 @@ final class ApiLayer implements AutoCloseable {
         return apply("/api/v1/namespaces", wanted);
     }
 
-    /** Waits until the kind of a new definition is served, which takes a moment; the answer says why where it never is. */
+    /** Waits for a new CRD to be established. If it never is, the response has the reason. */
     Answer awaitDefinition(String name) {
         String path = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions/" + segment(name);
         Answer definition = get(path);
@@ -184,7 +184,7 @@ final class ApiLayer implements AutoCloseable {
         }
     }
 
-    /** Some refusals are plain text, such as that of an unknown group. */
+    /** Parses the body. Some errors, such as that for an unknown group, are plain text. */
     private static ObjectNode body(HttpResponse<byte[]> response) {
         return response.headers().firstValue("Content-Type").orElse("").startsWith("application/json")
                 ? Json.parseObject(response.body())

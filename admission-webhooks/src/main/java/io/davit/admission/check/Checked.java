@@ -5,14 +5,14 @@ import io.davit.admission.manifest.UnreadableManifestException;
 import io.davit.model.json.Json;
 import java.util.List;
 
-/** An object with all that is wrong with it. */
+/** A manifest and its findings. */
 public record Checked(Manifest manifest, List<Finding> findings) {
 
     public Checked {
         findings = List.copyOf(findings);
     }
 
-    /** A file in which nothing can be checked. */
+    /** Returns the result for an unreadable file. */
     public static Checked unreadable(UnreadableManifestException problem) {
         return new Checked(
                 new Manifest(problem.file(), 1, Json.object()), List.of(new Finding("", true, problem.why())));

@@ -1,9 +1,9 @@
 package io.davit.admission.check;
 
 /**
- * Something that is wrong with an object.
+ * A policy violation or validation error.
  *
- * @param policy empty when the API server would not take the object at all
- * @param refused whether it could not be created; otherwise there is a warning
+ * @param policy empty if the API server itself would reject the object
+ * @param refused whether the object would be rejected; otherwise this is a warning
  */
 public record Finding(String policy, boolean refused, String message) {}

@@ -24,8 +24,8 @@ import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Says what an API server and some policies would say to manifests. Objects are seen as they would be created: valid, with all defaults, and as mutating policies
- * among the manifests change them.
+ * Checks manifests against API validation and admission policies. Policies see each object as it would be created:
+ * validated, defaulted, and mutated by the mutating policies among the manifests.
  */
 public final class ManifestCheck implements AutoCloseable {
 
@@ -37,8 +37,8 @@ public final class ManifestCheck implements AutoCloseable {
     /**
      * Checks manifests.
      *
-     * @param policies with their bindings and parameters, beside those among the manifests
-     * @throws io.davit.admission.manifest.UnreadableManifestException when one of them is invalid
+     * @param policies policies, bindings and parameters, in addition to those among the manifests
+     * @throws io.davit.admission.manifest.UnreadableManifestException if one of the policies is invalid
      */
     public List<Checked> check(Collection<Manifest> policies, Collection<Manifest> manifests) {
         Map<Manifest, Answer> applied = new IdentityHashMap<>();
@@ -68,7 +68,7 @@ public final class ManifestCheck implements AutoCloseable {
                 .toList();
     }
 
-    /** A mutating policy changes objects in the API layer, so its binding has to be there, too. */
+    /** Creates the binding in the API server, where mutating policies are applied. */
     private Manifest added(Manifest binding) {
         if (comesFirst(binding.kind())) {
             apply(binding);
@@ -78,14 +78,14 @@ public final class ManifestCheck implements AutoCloseable {
 
     private record Rehearsed(Manifest manifest, Answer answer) {}
 
-    /** What others need to be checked at all: definitions, their namespaces, and what changes them on their way. */
+    /** Returns whether other objects depend on this kind: CRDs, namespaces and mutating policies. */
     private static boolean comesFirst(GroupVersionKind kind) {
         return kind.equals(DEFINITION)
                 || kind.equals(KnownObjects.NAMESPACE)
                 || kind.kind().startsWith(PolicyObjects.MUTATING);
     }
 
-    /** A policy, binding or parameter with its defaults, which decide what it means. */
+    /** Returns a policy, binding or parameter with its defaults, which affect its meaning. */
     private Manifest required(Manifest policy) {
         Answer answer = comesFirst(policy.kind()) ? apply(policy) : rehearse(policy);
         if (!answer.isOk()) {
@@ -104,7 +104,7 @@ public final class ManifestCheck implements AutoCloseable {
                 : api.apply(resource.path(""), manifest.object());
     }
 
-    /** Versions are not converted by the definition's webhook: nobody outside is asked because a manifest says so. */
+    /** Creates a CRD without its conversion webhook, so that a manifest cannot trigger outbound requests. */
     private Answer define(String path, ObjectNode definition) {
         Answer answer = api.rehearse(path, definition);
         if (!answer.isOk()) {

@@ -1,4 +1,4 @@
-/** Checks manifests in an API layer of its own, before a cluster sees them. */
+/** Checks manifests offline, in a temporary API server. */
 @NullMarked
 package io.davit.admission.check;
 

@@ -11,9 +11,9 @@ import java.util.Objects;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Answers {@code authorizer} in expressions by SubjectAccessReviews.
+ * Implements the CEL {@code authorizer} variable with SubjectAccessReviews.
  *
- * @param user as the {@code userInfo} of an AdmissionReview
+ * @param user the {@code userInfo} of an AdmissionReview
  */
 public record AccessReviews(ApiClient api, ObjectNode user) implements Authorizer {
 

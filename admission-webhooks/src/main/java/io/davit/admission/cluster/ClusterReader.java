@@ -9,10 +9,12 @@ import tools.jackson.databind.node.ObjectNode;
 /** Sends GET requests to an API server. */
 public interface ClusterReader {
 
-    /** @throws Refused when the server answers with an error */
+    /**
+     * @throws Refused if the server responds with an error
+     */
     ObjectNode get(String path, String accept);
 
-    /** An answer of the API server that is an error. */
+    /** An error response from the API server. */
     final class Refused extends RuntimeException {
 
         private static final long serialVersionUID = 1;
@@ -34,7 +36,8 @@ public interface ClusterReader {
     }
 
     /**
-     * Gives each object of a resource to an action, with its {@code apiVersion} and {@code kind}. One page is in memory at a time.
+     * Passes each object of a resource to the action, with {@code apiVersion} and {@code kind} set. Holds one page in
+     * memory at a time.
      *
      * @param namespace empty for all
      */

@@ -20,7 +20,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The schemas of built-in kinds, and those of a cluster's definitions as they were at most a minute ago. */
+/** Provides the schemas of built-in kinds and of a cluster's CRDs, which are cached for up to a minute. */
 public final class ClusterTypes implements Mutations.Types {
 
     private static final Duration KEPT = Duration.ofMinutes(1);

@@ -12,10 +12,10 @@ import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** One version of a resource whose objects can be listed. */
+/** One version of a listable resource. */
 public record ServedResource(GroupVersionResource resource, GroupVersionKind kind, boolean namespaced) {
 
-    /** All that a cluster has; of each group the preferred version first. */
+    /** Discovers the cluster's resources, with each group's preferred version first. */
     public static List<ServedResource> discover(ClusterReader cluster) {
         List<ServedResource> all = new ArrayList<>();
         for (String root : List.of("/api", "/apis")) {
@@ -55,7 +55,7 @@ public record ServedResource(GroupVersionResource resource, GroupVersionKind kin
                 + "/" + resource.resource();
     }
 
-    /** The items of a list of a built-in kind don't say what they are. */
+    /** Sets {@code apiVersion} and {@code kind}, which lists of built-in kinds omit from their items. */
     ObjectNode typed(ObjectNode item) {
         return item.put("apiVersion", kind.apiVersion()).put("kind", kind.kind());
     }

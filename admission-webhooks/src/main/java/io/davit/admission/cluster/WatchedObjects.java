@@ -23,7 +23,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Keeps the objects that policies look at up to date by watches, so that a review needs no request. */
+/** Caches the objects that policies read, using watches, so that a review needs no API request. */
 @RbacRule(
         resources = "namespaces",
         verbs = {"get", "list", "watch"})
@@ -59,10 +59,10 @@ public final class WatchedObjects implements AutoCloseable {
     }
 
     /**
-     * Starts the watches that are missing, and returns when they have all objects. A kind that the cluster does not serve has no objects until a later call
-     * finds it.
+     * Starts the missing watches and waits for them to sync. A kind that the cluster does not serve has no objects
+     * until a later call discovers it.
      *
-     * @throws ClusterReader.Refused when the cluster can't be reached, or a right is missing
+     * @throws ClusterReader.Refused if the cluster is unreachable or a permission is missing
      */
     public synchronized void start() {
         if (unserved.isEmpty()) {
@@ -83,7 +83,7 @@ public final class WatchedObjects implements AutoCloseable {
     }
 
     private void watch(ServedResource resource, String namespace) {
-        // A reflector would try for ever: a missing right is told at once.
+        // Fail fast on a missing permission; a reflector would retry forever.
         cluster.get(resource.path(namespace) + "?limit=1");
         Reflector<GenericKubernetesResource> watch = new Reflector<>(
                 api,
@@ -114,9 +114,9 @@ public final class WatchedObjects implements AutoCloseable {
     }
 
     /**
-     * A namespace; one that is too new for the watch is read from the API server.
+     * Returns a namespace, falling back to the API server on a cache miss.
      *
-     * @throws ApiException when there is none of this name
+     * @throws ApiException if the namespace does not exist
      */
     public ObjectNode namespace(String name) {
         ObjectNode watched = known.get(KnownObjects.NAMESPACE, "", name);

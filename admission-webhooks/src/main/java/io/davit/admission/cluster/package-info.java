@@ -1,4 +1,4 @@
-/** Reads a cluster for policies: its resources, objects, schemas and rights. */
+/** Reads what policies need from a cluster: resources, objects, schemas and permissions. */
 @NullMarked
 package io.davit.admission.cluster;
 

@@ -17,7 +17,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Objects by kind, namespace and name. Any number of threads may use it; nobody may change the objects. */
+/** A thread-safe store of objects by kind, namespace and name. Callers must not modify the objects. */
 public final class KnownObjects {
 
     public static final GroupVersionKind NAMESPACE = new GroupVersionKind("", "v1", "Namespace");
@@ -25,9 +25,9 @@ public final class KnownObjects {
     private final Map<GroupVersionKind, OfKind> kinds = new ConcurrentHashMap<>();
 
     /**
-     * A way to find the objects of a kind. Keep it in a constant: it is built at its first use.
+     * A secondary index on a kind. It is built on first use, so declare it as a constant.
      *
-     * @param keys under which an object is found
+     * @param keys returns the index keys of an object
      */
     public record Index(GroupVersionKind kind, Function<ObjectNode, Set<String>> keys) {}
 
@@ -37,7 +37,9 @@ public final class KnownObjects {
         return known;
     }
 
-    /** @param object with {@code apiVersion} and {@code kind} */
+    /**
+     * @param object must have {@code apiVersion} and {@code kind}
+     */
     public void put(ObjectNode object) {
         kind(Manifest.kindOf(object)).replace(key(object), object);
     }
@@ -46,18 +48,20 @@ public final class KnownObjects {
         kind(Manifest.kindOf(object)).replace(key(object), null);
     }
 
-    /** @param namespace empty for an object that is in none */
+    /**
+     * @param namespace empty for a cluster-scoped object
+     */
     public @Nullable ObjectNode get(GroupVersionKind kind, String namespace, String name) {
         return kind(kind).objects.get(namespace + "/" + name);
     }
 
-    /** In the order of their names. */
+    /** Returns the objects in a namespace, sorted by name. */
     public Collection<ObjectNode> in(GroupVersionKind kind, String namespace) {
         // '0' follows '/'
         return kind(kind).objects.subMap(namespace + "/", namespace + "0").values();
     }
 
-    /** Any object of the kind. */
+    /** Returns any object of the kind. */
     Optional<ObjectNode> any(GroupVersionKind kind) {
         return Optional.ofNullable(kind(kind).objects.firstEntry()).map(Map.Entry::getValue);
     }
@@ -66,7 +70,7 @@ public final class KnownObjects {
         return kind(index.kind()).find(index, key);
     }
 
-    /** The namespace; one that is not known has no other label than that of its name. */
+    /** Returns the namespace. An unknown namespace has only its name label. */
     public ObjectNode namespace(String name) {
         ObjectNode known = get(NAMESPACE, "", name);
         if (known != null) {

@@ -11,10 +11,10 @@ import java.util.Objects;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Finds the parameters of policies.
+ * Resolves the parameters of policies.
  *
- * @param given those that came with the policies
- * @param others those of the cluster, which count where none is given
+ * @param given the parameters supplied with the policies
+ * @param others the cluster's objects, used as a fallback
  */
 public record KnownParams(KnownObjects given, KnownObjects others) implements ParamSource {
 
@@ -28,12 +28,12 @@ public record KnownParams(KnownObjects given, KnownObjects others) implements Pa
         };
     }
 
-    /** Whether the reference needs nothing from a cluster. */
+    /** Returns whether the reference can be resolved without a cluster. */
     public static boolean isGiven(KnownObjects given, GroupVersionKind kind, ParamReference reference) {
         return !find(given, kind, reference, reference.namespace()).isEmpty();
     }
 
-    /** Where a kind has no objects, none is found either way. */
+    /** If the kind has no objects, its scope does not matter. */
     private boolean isNamespaced(GroupVersionKind kind, ParamReference reference) {
         return given.any(kind)
                 .or(() -> others.any(kind))

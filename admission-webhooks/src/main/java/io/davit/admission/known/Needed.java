@@ -3,7 +3,7 @@ package io.davit.admission.known;
 import io.davit.model.GroupVersionKind;
 
 /**
- * Objects of a cluster that policies look at.
+ * A set of cluster objects that policies read.
  *
  * @param namespace empty for all
  */

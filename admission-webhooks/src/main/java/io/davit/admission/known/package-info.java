@@ -1,4 +1,4 @@
-/** The other objects that policies look at: namespaces, parameters, and what Java policies compare with. */
+/** The additional objects that policies read: namespaces, parameters, and lookups of Java policies. */
 @NullMarked
 package io.davit.admission.known;
 

@@ -12,7 +12,10 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Keeps one namespace from taking the traffic of another. CEL can't say this: a policy sees no objects of other namespaces. */
+/**
+ * Prevents an Ingress from claiming a host that another namespace uses. CEL cannot express this, because a policy
+ * cannot read other namespaces' objects.
+ */
 final class IngressHosts implements JavaPolicy {
 
     private static final GroupVersionKind INGRESS = new GroupVersionKind("networking.k8s.io", "v1", "Ingress");
@@ -38,7 +41,7 @@ final class IngressHosts implements JavaPolicy {
         return Set.of(INGRESS);
     }
 
-    /** The message does not name the other namespace: the user may have no right to know it. */
+    /** The message omits the other namespace, which the user may not be allowed to see. */
     @Override
     public List<String> violations(ObjectNode ingress, @Nullable ObjectNode old, KnownObjects known) {
         Set<String> before = old == null ? Set.of() : hosts(old);

@@ -24,10 +24,10 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The policies that Davit brings. */
+/** The library of ready-made policies. */
 public final class ReadyPolicies {
 
-    /** What suits nearly every cluster. */
+    /** The default set, suitable for nearly every cluster. */
     public static final List<String> USUAL = List.of(
             "cluster-admin-bindings",
             "escalating-rights",
@@ -42,13 +42,13 @@ public final class ReadyPolicies {
             "several-replicas",
             "wildcard-rights");
 
-    /** Those in Java. */
+    /** The policies implemented in Java. */
     public static final List<JavaPolicy> JAVA = List.of(new IngressHosts());
 
-    /** The parameter that chooses the release of the Pod Security Standards, such as {@code v1.30}. */
+    /** The parameter that selects the version of the Pod Security Standards, such as {@code v1.30}. */
     public static final String POD_SECURITY_VERSION = "podSecurityVersion";
 
-    /** Stricter ones, and those with parameters. */
+    /** Stricter policies, and those that need parameters. */
     private static final List<String> MORE = List.of(
             "host-access",
             "image-digests",
@@ -67,7 +67,7 @@ public final class ReadyPolicies {
         return Stream.concat(USUAL.stream(), MORE.stream()).sorted().toList();
     }
 
-    /** A policy with its examples, and with parameters that suit these. */
+    /** Returns a policy with its examples and matching parameters. */
     public static TestedPolicy tested(String name) {
         List<Manifest> manifests = Stream.concat(bound(name, Action.Deny).stream(), parameters(name).stream())
                 .map(object -> new Manifest(name, 1, object))
@@ -76,10 +76,11 @@ public final class ReadyPolicies {
     }
 
     /**
-     * Policies with their bindings, and with a ConfigMap for each parameter that has a value. Without its parameter a policy does nothing.
+     * Returns the selected policies, their bindings, and a ConfigMap for each parameter that has a value. A policy
+     * without its parameter has no effect.
      *
-     * @param actions by the names of the policies
-     * @throws UnreadableManifestException when there is no such policy or parameter
+     * @param actions the action by policy name
+     * @throws UnreadableManifestException if a policy or parameter is unknown
      */
     public static List<Manifest> chosen(Map<String, Action> actions, Map<String, String> parameters) {
         refuseUnknown(parameters.keySet());
@@ -125,7 +126,10 @@ public final class ReadyPolicies {
         }
     }
 
-    /** A policy, unless it is in Java, and its binding. The namespaces of the system are left out: what it needs to start has to start. */
+    /**
+     * Returns a policy, unless it is a Java policy, and its binding. System namespaces are excluded so that system
+     * components can always start.
+     */
     private static List<ObjectNode> bound(String name, Action action) {
         if (!names().contains(name)) {
             throw new UnreadableManifestException(name, "is no policy: ./davit policy list names those that there are");
@@ -162,19 +166,19 @@ public final class ReadyPolicies {
         return binding;
     }
 
-    /** The name of the parameter that a policy needs; empty when it takes none. */
+    /** Returns the name of the policy's parameter, if it has one. */
     public static Optional<String> parameter(String name) {
         return parameters(name)
                 .map(configMap ->
                         configMap.path("data").propertyNames().iterator().next());
     }
 
-    /** The ConfigMap with an example of a policy's parameter. */
+    /** Returns the ConfigMap with an example of the policy's parameter. */
     private static Optional<ObjectNode> parameters(String name) {
         return read(name + "/params.yaml").stream().map(Manifest::object).findFirst();
     }
 
-    /** What a policy says it is for. */
+    /** Returns the policy's description. */
     public static String description(String name) {
         return inJava(name)
                 .map(JavaPolicy::description)
@@ -184,7 +188,7 @@ public final class ReadyPolicies {
                         .asString(""));
     }
 
-    /** A policy that does not say what it matches is about pods, and gets what all of these have in common. */
+    /** Adds the common pod match constraints and variables to a policy that has no match constraints. */
     private static void complete(ObjectNode policy) {
         if (!(policy.get("spec") instanceof ObjectNode spec) || spec.has("matchConstraints")) {
             return;

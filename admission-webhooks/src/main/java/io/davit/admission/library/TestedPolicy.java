@@ -14,18 +14,18 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Policies with examples.
+ * Policies with test examples.
  *
- * @param manifests policies with their bindings and parameters, and definitions of kinds that the examples need
- * @param good objects that pass all of the policies
- * @param bad objects that each break one of them at least
+ * @param manifests the policies, bindings, parameters, and the CRDs that the examples need
+ * @param good objects that pass all the policies
+ * @param bad objects that each violate at least one policy
  */
 public record TestedPolicy(String name, List<Manifest> manifests, List<Manifest> good, List<Manifest> bad) {
 
     private static final String GOOD = "good";
     private static final String BAD = "bad";
 
-    /** The objects of a file, or below a directory without the examples that stand beside policies. */
+    /** Reads the objects in a file or directory tree, excluding examples. */
     public static List<Manifest> withoutExamples(Path place) {
         return Manifests.read(place).stream()
                 .filter(each -> !Files.isDirectory(place) || PolicyObjects.contain(each.kind()) || !isExample(each))
@@ -38,10 +38,10 @@ public record TestedPolicy(String name, List<Manifest> manifests, List<Manifest>
     }
 
     /**
-     * Those below a directory: one for each directory with files whose names begin with {@code good} or {@code bad}. The other files beside these are the
-     * policies.
+     * Finds one test per directory that has files named {@code good*} or {@code bad*}. The other files in that
+     * directory are the policies.
      *
-     * @throws UnreadableManifestException when there are none
+     * @throws UnreadableManifestException if there are none
      */
     public static List<TestedPolicy> in(Path directory) {
         try (Stream<Path> found = Files.walk(directory)) {

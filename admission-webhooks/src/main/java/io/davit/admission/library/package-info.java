@@ -1,4 +1,4 @@
-/** Ready-made policies, each with examples of what it lets pass and what not. */
+/** Ready-made policies, each with passing and failing examples. */
 @NullMarked
 package io.davit.admission.library;
 

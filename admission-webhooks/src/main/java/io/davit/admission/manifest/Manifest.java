@@ -5,10 +5,10 @@ import io.davit.model.meta.Meta;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * An object in a file.
+ * An object read from a file.
  *
- * @param file as it was named
- * @param line where the document begins that holds it
+ * @param file the file name as given
+ * @param line the first line of the object's document
  */
 public record Manifest(String file, int line, ObjectNode object) {
 
@@ -25,12 +25,12 @@ public record Manifest(String file, int line, ObjectNode object) {
                 object.path("kind").asString(""));
     }
 
-    /** The failure of a manifest that cannot be used. */
+    /** Returns an exception that rejects this manifest. */
     public UnreadableManifestException refused(String why) {
         return new UnreadableManifestException(file + ":" + line, "is refused: " + why);
     }
 
-    /** Such as {@code Deployment web/api}; empty for a file that could not be read. */
+    /** Returns a title such as {@code Deployment web/api}; empty for an unreadable file. */
     public String title() {
         return titleOf(object);
     }

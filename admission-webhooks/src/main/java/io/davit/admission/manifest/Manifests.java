@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Reads files of manifests: YAML with any number of documents, or JSON. What a {@code List} holds counts as if it stood alone. */
+/** Reads manifests from multi-document YAML or JSON. A {@code List} is expanded into its items. */
 public final class Manifests {
 
     private static final List<String> ENDINGS = List.of(".yaml", ".yml", ".json");
@@ -22,15 +22,16 @@ public final class Manifests {
     private Manifests() {}
 
     /**
-     * The objects of a file, or of all YAML and JSON files below a directory. What else is there, such as values for a chart, is left out.
+     * Reads the objects in a file, or in all YAML and JSON files of a directory tree. Other content, such as chart
+     * values, is ignored.
      *
-     * @throws UnreadableManifestException when there are none, or a file cannot be read
+     * @throws UnreadableManifestException if there are no objects, or a file is unreadable
      */
     public static List<Manifest> read(Path place) {
         return read(place, UnreadableManifestException::rethrow);
     }
 
-    /** The same, but goes on after a file that cannot be read. */
+    /** Reads the objects, reporting unreadable files to the consumer instead of throwing. */
     public static List<Manifest> read(Path place, Consumer<UnreadableManifestException> unreadable) {
         List<Manifest> all = new ArrayList<>();
         for (Path file : files(place)) {
@@ -47,9 +48,9 @@ public final class Manifests {
     }
 
     /**
-     * The objects of a text.
+     * Parses the objects in a byte array.
      *
-     * @param name by which messages call it
+     * @param name the name to use in messages
      */
     public static List<Manifest> read(String name, byte[] text) {
         try {
@@ -95,7 +96,7 @@ public final class Manifests {
         }
     }
 
-    /** Templates of a Helm chart are no YAML before Helm has filled them in. */
+    /** Helm templates are not valid YAML until they are rendered. */
     private static boolean isTemplate(Path file) {
         for (Path each = file.getParent(); each != null; each = each.getParent()) {
             if (each.endsWith("templates") && Files.exists(each.resolveSibling("Chart.yaml"))) {
@@ -105,7 +106,7 @@ public final class Manifests {
         return false;
     }
 
-    /** Whether a file is read that nobody has named. */
+    /** Returns whether a file found in a directory should be read. */
     public static boolean isManifest(Path file) {
         String name = file.getFileName().toString().toLowerCase(Locale.ROOT);
         return ENDINGS.stream().anyMatch(name::endsWith);

@@ -1,6 +1,6 @@
 package io.davit.admission.manifest;
 
-/** Manifests that cannot be used. */
+/** Signals unreadable or invalid manifests. */
 public final class UnreadableManifestException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
@@ -8,7 +8,9 @@ public final class UnreadableManifestException extends RuntimeException {
     private final String file;
     private final String why;
 
-    /** @param why goes on after the name of the file: {@code is no YAML: …} */
+    /**
+     * @param why a phrase that follows the file name, such as {@code is not valid YAML: …}
+     */
     public UnreadableManifestException(String file, String why) {
         super(file + " " + why);
         this.file = file;

@@ -1,4 +1,4 @@
-/** Files of manifests, as people keep them for {@code kubectl apply}. */
+/** Reads manifest files, as used with {@code kubectl apply}. */
 @NullMarked
 package io.davit.admission.manifest;
 

@@ -6,7 +6,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The JSON patch that turns one object into another.
+ * Computes the JSON Patch that transforms one object into another.
  *
  * @see <a href="https://www.rfc-editor.org/rfc/rfc6902">RFC 6902</a>
  */
@@ -14,7 +14,7 @@ public final class Difference {
 
     private Difference() {}
 
-    /** The operations; none if the objects are the same. */
+    /** Returns the patch operations; empty if the objects are equal. */
     public static ArrayNode between(JsonNode before, JsonNode after) {
         ArrayNode operations = Json.array();
         add("", before, after, operations);

@@ -28,9 +28,10 @@ import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Lets the mutating policies change the object of one request, in the order and with the second round that an API server has.
+ * Applies mutating policies to a request's object, with the API server's ordering and reinvocation.
  *
- * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/mutating-admission-policy/">Mutating Admission Policy</a>
+ * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/mutating-admission-policy/">Mutating Admission
+ *     Policy</a>
  */
 public final class Mutations {
 
@@ -38,7 +39,7 @@ public final class Mutations {
     private final Types types;
     private final List<Result> results = new ArrayList<>();
 
-    /** The schemas by which apply configurations are merged. */
+    /** Provides the schemas for merging apply configurations. */
     public interface Types {
 
         Optional<Type> of(MatchedVersion version);
@@ -49,7 +50,10 @@ public final class Mutations {
         this.types = types;
     }
 
-    /** Changes the request's object. A result has a violation where its policy has failed, and does not ignore that. */
+    /**
+     * Mutates the request's object. A result has a violation if its policy failed and its failure policy is not {@code
+     * Ignore}.
+     */
     public static List<Result> apply(PolicySet policies, ReviewedRequest request, KnownObjects known, Types types) {
         if (request.object(request.sent()) == null) {
             return List.of();
@@ -75,7 +79,7 @@ public final class Mutations {
         return mutations.results;
     }
 
-    /** Answers whether the policy's match conditions hold. */
+    /** Invokes a policy and returns whether its match conditions held. */
     private boolean invoke(Invocation.Ready<MutatingPolicy> invocation) {
         long began = System.nanoTime();
         Conditions conditions = invocation.conditions(request);
@@ -111,14 +115,14 @@ public final class Mutations {
                 switch (JsonPatch.of(MutationValues.operations(patch, invocation, request))
                         .tryOn(object)) {
                     case JsonPatch.Result.Patched(ObjectNode patched) -> patched;
-                    // a test that fails means that the patch is not for this object
+                    // a failed test operation means that the patch does not apply
                     case JsonPatch.Result.TestFailed _ -> object;
                     case JsonPatch.Result.Unfit(String why) -> throw new MutationException("JSON Patch: " + why);
                 };
         };
     }
 
-    /** Later policies see the defaults of what earlier ones have added. */
+    /** Applies defaults, so that later policies see them on fields that earlier ones added. */
     private ObjectNode withDefaults(ObjectNode object) throws MutationException {
         try {
             return BuiltIn.of(request.sent().kind())

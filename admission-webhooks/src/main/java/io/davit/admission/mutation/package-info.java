@@ -1,4 +1,4 @@
-/** Changes objects as mutating policies say, outside an API server. */
+/** Applies mutating policies outside an API server. */
 @NullMarked
 package io.davit.admission.mutation;
 

@@ -5,7 +5,7 @@ import java.util.LinkedHashMap;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The last state of objects, in bounded memory: the one that was written longest ago is forgotten first. */
+/** A bounded cache of each object's last state, which evicts the least recently written. */
 final class LastStates {
 
     private static final long MOST_BYTES = Runtime.getRuntime().maxMemory() / 4;

@@ -15,7 +15,10 @@ import java.util.stream.Stream;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** What policies would have refused, whatever the actions of their bindings. Writes that differ only in time or a generated name are one case. */
+/**
+ * Aggregates the writes that policies would have denied, regardless of their bindings' actions. Writes that differ only
+ * in time or generated name are grouped.
+ */
 public final class Refusals {
 
     private static final int MOST_CASES = 10_000;
@@ -47,7 +50,9 @@ public final class Refusals {
         withoutObject++;
     }
 
-    /** @param guessed whether an update was judged as a creation */
+    /**
+     * @param guessed whether an update was evaluated as a create
+     */
     void add(ObjectNode object, String user, List<Result> results, boolean guessed) {
         withoutEarlierState += guessed && !results.isEmpty() ? 1 : 0;
         for (Result result : results) {
@@ -75,7 +80,7 @@ public final class Refusals {
         return policies.values().stream().anyMatch(each -> each.refused > 0);
     }
 
-    /** Whether the log has writes that policies match, but the object of none. */
+    /** Returns whether the log has matching writes, but none of them includes the object. */
     public boolean lacksObjects() {
         return withoutObject > 0 && policies.values().stream().allMatch(each -> each.judged == 0);
     }

@@ -26,13 +26,14 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Judges the writes of an audit log once more. Give it the events in the order of their time.
+ * Evaluates policies against the writes in an audit log. Events must be passed in chronological order.
  *
- * <p>A log has no earlier states. That of an update is the object's last write in the log; where there is none, the update is judged as a creation.
+ * <p>An audit log has no old objects, so an update is compared with the object's previous write in the log. If there is
+ * none, it is evaluated as a create.
  */
 public final class Replay {
 
-    /** The fields of an event that it reads. */
+    /** The audit event fields that the replay reads. */
     public static final Set<String> FIELDS = Set.of(
             "stage",
             "verb",
@@ -56,7 +57,9 @@ public final class Replay {
     private final LastStates states = new LastStates();
     private final Refusals refusals;
 
-    /** @param since earlier writes only tell how objects were */
+    /**
+     * @param since earlier writes are used only as old objects
+     */
     public Replay(PolicySet policies, Instant since) {
         this.policies = policies;
         this.matching =
@@ -128,7 +131,9 @@ public final class Replay {
         }
     }
 
-    /** As it was stored where the log has the response, else as it was sent, with defaults. A patch alone is no object. */
+    /**
+     * Returns the response object if it was logged, or else the defaulted request object. A patch alone yields none.
+     */
     private static @Nullable ObjectNode written(ObjectNode event, String operation) {
         if (event.get("responseObject") instanceof ObjectNode response
                 && response.at("/metadata/name").isString()) {
@@ -159,7 +164,7 @@ public final class Replay {
         if (unknownBefore && !request.path("subResource").asString("").isEmpty()) {
             return;
         }
-        // An apply creates what is not there.
+        // Server-side apply creates a missing object.
         boolean created = event.at("/responseStatus/code").asInt(0) == HttpURLConnection.HTTP_CREATED;
         JsonNode user = event.has("impersonatedUser") ? event.path("impersonatedUser") : event.path("user");
         request.put("operation", unknownBefore ? "CREATE" : operation).set("userInfo", user);
@@ -173,7 +178,9 @@ public final class Replay {
         refusals.add(object, user.path("username").asString(""), results, unknownBefore && !created);
     }
 
-    /** The response to a write of a scale or a binding is not the object. */
+    /**
+     * Records the object's state, except for subresources such as scale and binding, whose response is not the object.
+     */
     private void remember(String key, @Nullable ObjectNode written, boolean deleted, String subresource) {
         if (written != null
                 && !deleted

@@ -1,4 +1,4 @@
-/** Tells what policies would have said to the writes in an audit log. */
+/** Evaluates policies against the writes in an audit log. */
 @NullMarked
 package io.davit.admission.replay;
 

@@ -4,7 +4,7 @@ import io.davit.admission.check.Checked;
 import java.util.List;
 import java.util.function.Function;
 
-/** The forms of a report. */
+/** The output formats of a report. */
 public enum Format {
     TEXT(TextReport::of),
     JSON(JsonReport::of),

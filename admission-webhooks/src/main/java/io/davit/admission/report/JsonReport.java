@@ -7,7 +7,7 @@ import java.util.List;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Each object with its findings. */
+/** Reports each object and its findings as JSON. */
 final class JsonReport {
 
     private JsonReport() {}

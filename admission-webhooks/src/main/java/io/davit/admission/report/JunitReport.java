@@ -11,7 +11,7 @@ import javax.xml.stream.XMLOutputFactory;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamWriter;
 
-/** A test suite for each file, with a test for each object, in the XML that build servers read from JUnit. */
+/** Reports findings as JUnit XML, with a test suite per file and a test case per object. */
 final class JunitReport {
 
     private JunitReport() {}
@@ -67,7 +67,7 @@ final class JunitReport {
         xml.writeAttribute(name, allowed(value));
     }
 
-    /** XML has no way to write most control characters. */
+    /** Sanitizes a string, because XML cannot represent most control characters. */
     private static String allowed(String text) {
         return text.codePoints()
                 .map(each ->

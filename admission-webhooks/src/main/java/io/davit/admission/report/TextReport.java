@@ -5,7 +5,7 @@ import io.davit.admission.check.Finding;
 import io.davit.admission.manifest.Manifest;
 import java.util.List;
 
-/** A line for each finding, as compilers write them, and a sum. */
+/** Reports one compiler-style line per finding, followed by a summary. */
 final class TextReport {
 
     private TextReport() {}

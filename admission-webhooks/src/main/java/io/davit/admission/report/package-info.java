@@ -1,4 +1,4 @@
-/** What a check has found, for people and for programs. */
+/** Human-readable and machine-readable reports of a check. */
 @NullMarked
 package io.davit.admission.report;
 

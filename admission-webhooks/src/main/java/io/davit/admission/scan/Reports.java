@@ -17,7 +17,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The results of one scan. All are counted; of those that are no pass, a limited number is listed.
+ * The results of one scan. All are counted, and a limited number of non-passing results are listed.
  *
  * @see <a href="https://github.com/kubernetes-sigs/wg-policy-prototypes/tree/master/policy-report">PolicyReport</a>
  */
@@ -33,13 +33,13 @@ public final class Reports {
     private long objects;
     private int listed;
 
-    /** How many results are listed at most. */
+    /** The maximum numbers of listed results. */
     public record Limits(int perNamespace, int inAll) {
 
         public static final Limits NONE = new Limits(Integer.MAX_VALUE, Integer.MAX_VALUE);
     }
 
-    /** A result in the words of PolicyReports. */
+    /** The result values of the PolicyReport API. */
     public enum Status {
         pass,
         fail,
@@ -56,13 +56,13 @@ public final class Reports {
         }
     }
 
-    /** What is counted across namespaces. */
+    /** The key by which results are counted across namespaces. */
     public record Tally(String policy, Status status) {}
 
     /**
-     * A result that is no pass.
+     * A non-passing result.
      *
-     * @param object no more than its kind, namespace, name and uid
+     * @param object only the object's kind, namespace, name and UID
      */
     public record Listed(ObjectNode object, String policy, Status status, String message) {}
 
@@ -109,7 +109,7 @@ public final class Reports {
         missed.put(resource.toString(), why);
     }
 
-    /** The resources that could not be listed whole, with the reason. */
+    /** Returns the resources that could not be listed completely, with the reasons. */
     public SortedMap<String, String> missed() {
         return Collections.unmodifiableSortedMap(missed);
     }
@@ -126,14 +126,16 @@ public final class Reports {
         return Collections.unmodifiableMap(tallies);
     }
 
-    /** In the order of their namespaces. */
+    /** Returns the listed results, sorted by namespace. */
     public List<Listed> listed() {
         return byNamespace.values().stream()
                 .flatMap(report -> report.results().stream())
                 .toList();
     }
 
-    /** A {@code List} with a PolicyReport for each namespace, and a ClusterPolicyReport for the objects in none. */
+    /**
+     * Returns a {@code List} with a PolicyReport per namespace and a ClusterPolicyReport for cluster-scoped objects.
+     */
     public ObjectNode toJson() {
         ObjectNode list = Json.object().put("apiVersion", "v1").put("kind", "List");
         ArrayNode items = list.putArray("items");

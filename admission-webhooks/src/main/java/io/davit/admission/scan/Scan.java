@@ -17,15 +17,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Judges each object of a cluster as if it were created now. */
+/** Evaluates each existing object of a cluster as if it were being created. */
 public final class Scan {
 
     private Scan() {}
 
     /**
-     * Lists the resources that some policy matches, one after the other. What cannot be listed is noted in the reports.
+     * Scans the resources that any policy matches, one at a time. List failures are recorded in the reports.
      *
-     * @throws ClusterReader.Refused when the cluster's resources, or what policies look at, cannot be read
+     * @throws ClusterReader.Refused if discovery fails, or the objects that policies read are unavailable
      */
     public static void run(PolicySet policies, ClusterReader cluster, Reports reports) {
         List<ServedResource> served = ServedResource.discover(cluster);
@@ -48,7 +48,7 @@ public final class Scan {
         });
     }
 
-    /** Which policies see which version of each resource: the most preferred one that they match. */
+    /** Assigns each policy the most preferred version of each resource that it matches. */
     private static Map<ServedResource, Set<MatchConstraints>> plan(PolicySet policies, List<ServedResource> served) {
         Map<ServedResource, Set<MatchConstraints>> plan = new LinkedHashMap<>();
         for (MatchConstraints policy : policies.validating().values()) {

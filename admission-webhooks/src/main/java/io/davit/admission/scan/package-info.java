@@ -1,4 +1,4 @@
-/** Judges the objects that a cluster has already, and reports on them. */
+/** Scans a cluster's existing objects for policy violations. */
 @NullMarked
 package io.davit.admission.scan;
 

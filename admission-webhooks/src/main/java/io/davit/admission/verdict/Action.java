@@ -1,6 +1,6 @@
 package io.davit.admission.verdict;
 
-/** What follows when an object breaks a policy, as {@code validationActions} names it. */
+/** The action taken on a policy violation, as in {@code validationActions}. */
 public enum Action {
     Deny,
     Warn,

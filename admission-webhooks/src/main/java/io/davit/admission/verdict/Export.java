@@ -9,15 +9,15 @@ import java.util.Collection;
 import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Policies as a cluster evaluates them by itself. */
+/** Exports policies as native admission policies that a cluster evaluates itself. */
 public final class Export {
 
     private Export() {}
 
     /**
-     * The objects to apply. Exceptions become match conditions of their policies; those that have ended are left out.
+     * Returns the objects to apply. Exceptions become match conditions of their policies; expired ones are omitted.
      *
-     * @throws io.davit.admission.manifest.UnreadableManifestException when one is for a policy in Java
+     * @throws io.davit.admission.manifest.UnreadableManifestException if a binding refers to a Java policy
      */
     public static List<ObjectNode> of(List<Manifest> manifests, Collection<? extends JavaPolicy> java, Clock clock) {
         List<PolicyException> exceptions = manifests.stream()

@@ -9,29 +9,30 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A validating policy in Java, for what CEL can't say. A ValidatingAdmissionPolicyBinding that names it says where it holds and with which action, and
- * exceptions apply as to any policy. In the webhook service, every bean of this type can be bound.
+ * A validating policy implemented in Java, for checks that CEL cannot express. A ValidatingAdmissionPolicyBinding sets
+ * its scope and action, and exceptions apply as to any policy. In the webhook service, every bean of this type can be
+ * bound.
  */
 public interface JavaPolicy {
 
     String name();
 
-    /** One sentence: what holds when objects pass. */
+    /** Returns one sentence that states what the policy enforces. */
     String description();
 
-    /** The resource whose creations and updates it checks. */
+    /** Returns the resource whose creates and updates are checked. */
     GroupVersionResource resource();
 
-    /** The kinds that it looks up among the known objects. */
+    /** Returns the kinds that the policy looks up in {@code KnownObjects}. */
     default Set<GroupVersionKind> reads() {
         return Set.of();
     }
 
     /**
-     * What is wrong with an object; empty if it passes.
+     * Returns the object's violations; empty if it passes.
      *
-     * @param old null unless it is updated
-     * @param known may have the object itself
+     * @param old the existing object for an update, otherwise null
+     * @param known may include the object itself
      */
     List<String> violations(ObjectNode object, @Nullable ObjectNode old, KnownObjects known);
 }

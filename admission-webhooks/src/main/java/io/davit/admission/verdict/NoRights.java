@@ -2,7 +2,7 @@ package io.davit.admission.verdict;
 
 import io.davit.cel.Authorizer;
 
-/** Answers {@code authorizer} in expressions where no cluster can be asked. */
+/** The CEL {@code authorizer} used without a cluster, which allows nothing. */
 public record NoRights() implements Authorizer {
 
     @Override

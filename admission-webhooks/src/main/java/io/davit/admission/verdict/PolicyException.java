@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Lets some objects break some validating policies, until a date.
+ * Exempts objects from validating policies until a given date.
  *
  * <pre>
  * apiVersion: davit.io/v1
@@ -31,16 +31,18 @@ import java.util.stream.Collectors;
  *   reason: moves to the new runtime in March
  * </pre>
  *
- * @param namespaces empty for any, and for objects in none
- * @param names of objects; one that ends with a star is a prefix; empty for any
- * @param end the first moment at which it no longer holds
+ * @param namespaces empty for all namespaces and cluster-scoped objects
+ * @param names object names, where a trailing {@code *} matches a prefix; empty for all
+ * @param end the instant at which the exception expires
  */
 public record PolicyException(
         String name, List<String> policies, List<String> namespaces, List<String> names, Instant end) {
 
     public static final GroupVersionKind KIND = new GroupVersionKind("davit.io", "v1", "PolicyException");
 
-    /** @throws io.davit.admission.manifest.UnreadableManifestException with all that is wrong */
+    /**
+     * @throws io.davit.admission.manifest.UnreadableManifestException listing all validation errors
+     */
     public static PolicyException of(Manifest manifest) {
         FieldErrors errors = new FieldErrors();
         Section spec = new Section(manifest.object().path("spec"), FieldPath.of("spec"), errors);
@@ -59,7 +61,7 @@ public record PolicyException(
         return exception;
     }
 
-    /** A day counts whole, in UTC. */
+    /** Parses the expiry. A date includes the whole day, in UTC. */
     private static Instant end(Section spec) {
         String text = spec.requiredText("until");
         try {
@@ -98,7 +100,9 @@ public record PolicyException(
         return name.endsWith("*") ? name.substring(0, name.length() - 1) : name;
     }
 
-    /** @param object its name */
+    /**
+     * @param object the object's name
+     */
     boolean covers(String namespace, String object, Instant now) {
         return now.isBefore(end)
                 && (namespaces.isEmpty() || namespaces.contains(namespace))
@@ -109,8 +113,9 @@ public record PolicyException(
     }
 
     /**
-     * A match condition that is false for what it covers. CEL has no clock, so the time of a write is that which the API server has just put into the
-     * object: {@code creationTimestamp}, or the newest of {@code managedFields}. A deletion has no time, and stays excepted.
+     * Returns a match condition that is false for exempt objects. CEL has no clock, so the request time is taken from
+     * the object's {@code creationTimestamp} or its latest {@code managedFields} entry. A deletion has no timestamp and
+     * remains exempt.
      */
     public String condition() {
         String meta = "dyn(object != null ? object : oldObject).metadata";

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Validates the manifests of policies as an API server would, without one. */
+/** Validates policy manifests offline, as an API server would. */
 public final class PolicyFiles {
 
     private static final String DEFAULT_NAMESPACE = "default";
@@ -24,10 +24,11 @@ public final class PolicyFiles {
     private PolicyFiles() {}
 
     /**
-     * The manifests with their defaults.
+     * Validates the manifests and returns them with defaults.
      *
-     * @param java the policies in Java that bindings and exceptions may name
-     * @throws io.davit.admission.manifest.UnreadableManifestException for the first that is invalid, stands twice, or names a policy that is not there
+     * @param java the Java policies that bindings and exceptions may reference
+     * @throws io.davit.admission.manifest.UnreadableManifestException for the first manifest that is invalid, is a
+     *     duplicate, or references an unknown policy
      */
     public static List<Manifest> validated(Collection<Manifest> manifests, Collection<? extends JavaPolicy> java) {
         List<Manifest> all = manifests.stream().map(PolicyFiles::validated).toList();
@@ -71,7 +72,7 @@ public final class PolicyFiles {
         }
     }
 
-    /** Any other unknown kind may be that of a parameter. */
+    /** Rejects misspelled policy kinds. Any other unknown kind may be a parameter. */
     private static void refuseMisspelled(Manifest manifest) {
         GroupVersionKind kind = manifest.kind();
         boolean meant = kind.group().startsWith("admissionregistration")
@@ -87,7 +88,7 @@ public final class PolicyFiles {
         }
     }
 
-    /** The titles of the policies that a binding or an exception is for. */
+    /** Returns the titles of the policies that a binding or exception references. */
     private static List<String> named(Manifest manifest) {
         if (manifest.kind().equals(PolicyException.KIND)) {
             return PolicyException.of(manifest).policies().stream()

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Recognizes policies and bindings among objects, and makes the bindings that are missing. */
+/** Identifies policies and bindings, and generates missing bindings. */
 public final class PolicyObjects {
 
     public static final String VALIDATING = "ValidatingAdmissionPolicy";
@@ -23,7 +23,7 @@ public final class PolicyObjects {
 
     private PolicyObjects() {}
 
-    /** Whether it is a policy or a binding. */
+    /** Returns whether the kind is a policy or a binding. */
     public static boolean contain(GroupVersionKind kind) {
         return kind.group().equals(GROUP)
                 && (kind.kind().startsWith(VALIDATING) || kind.kind().startsWith(MUTATING));
@@ -35,9 +35,9 @@ public final class PolicyObjects {
     }
 
     /**
-     * A binding of a policy to all that it matches, under the policy's name.
+     * Returns an unrestricted binding with the policy's name.
      *
-     * @param kind the policy's
+     * @param kind the kind of the policy
      * @param action ignored for a mutating policy
      */
     public static ObjectNode binding(String kind, String policy, Action action) {
@@ -50,13 +50,13 @@ public final class PolicyObjects {
         return binding;
     }
 
-    /** The manifests, and a binding for each policy among them that has none. */
+    /** Returns the manifests plus a binding for each unbound policy. */
     public static List<Manifest> allBound(Collection<Manifest> manifests, Action action) {
         return Stream.concat(manifests.stream(), missingBindings(manifests, action).stream())
                 .toList();
     }
 
-    /** A binding for each policy among the manifests that has none. */
+    /** Returns a binding for each unbound policy. */
     public static List<Manifest> missingBindings(Collection<Manifest> manifests, Action action) {
         List<Manifest> missing = new ArrayList<>();
         for (String kind : List.of(VALIDATING, MUTATING)) {

@@ -32,7 +32,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Policies with their bindings, exceptions and parameters, compiled. Any number of threads may use it. */
+/** A compiled, thread-safe set of policies with their bindings, exceptions and parameters. */
 public final class PolicySet {
 
     private final List<Validator> validators = new ArrayList<>();
@@ -44,19 +44,19 @@ public final class PolicySet {
     private final Clock clock;
 
     /**
-     * Policies without a binding do nothing.
+     * Compiles the policies. A policy without a binding has no effect.
      *
-     * @param manifests policies and bindings with their defaults, exceptions, and whatever may be a parameter
-     * @param java the policies in Java that bindings may name
-     * @param clock says which exceptions have ended
-     * @throws io.davit.admission.manifest.UnreadableManifestException when an exception is invalid
+     * @param manifests defaulted policies and bindings, exceptions, and potential parameters
+     * @param java the Java policies that bindings may reference
+     * @param clock determines which exceptions have expired
+     * @throws io.davit.admission.manifest.UnreadableManifestException if an exception is invalid
      */
     public PolicySet(Collection<Manifest> manifests, Collection<? extends JavaPolicy> java, Clock clock) {
         List<ObjectNode> objects = manifests.stream().map(Manifest::object).toList();
         List<BoundPolicy<ValidatingPolicy>> inCel = bound(objects, PolicyObjects.VALIDATING, ValidatingPolicy::of);
         inCel.forEach(each -> validators.add(new Validator.InCel(each)));
         Map<String, List<Binding>> bindings = bindings(objects, PolicyObjects.VALIDATING);
-        // A policy in CEL replaces one in Java of its name.
+        // A CEL policy overrides a Java policy of the same name.
         inCel.forEach(each -> bindings.remove(each.policy().name()));
         for (JavaPolicy each : java) {
             List<Binding> own = bindings.get(each.name());
@@ -81,7 +81,7 @@ public final class PolicySet {
         this.clock = clock;
     }
 
-    /** In the order of their names, as an API server evaluates them. */
+    /** Returns the bound policies sorted by name, which is the API server's evaluation order. */
     private static <P extends Policy> List<BoundPolicy<P>> bound(
             List<ObjectNode> objects, String kind, Function<ObjectNode, P> reader) {
         Map<String, List<Binding>> bindings = bindings(objects, kind);
@@ -102,12 +102,12 @@ public final class PolicySet {
                 .collect(Collectors.groupingBy(Binding::policy, HashMap::new, Collectors.toList()));
     }
 
-    /** The results of the validating policies that apply to a request, in the order of their names. */
+    /** Evaluates the validating policies that match a request, in order of name. */
     public List<Result> judge(PolicyRequest request, KnownObjects known) {
         return judge(request, known, any -> true);
     }
 
-    /** The same for the policies whose constraints pass a test. */
+    /** Evaluates only the policies whose match constraints satisfy the predicate. */
     public List<Result> judge(PolicyRequest request, KnownObjects known, Predicate<MatchConstraints> chosen) {
         KnownParams params = params(known);
         List<Result> results = new ArrayList<>();
@@ -135,13 +135,13 @@ public final class PolicySet {
                 .orElse("");
     }
 
-    /** A request has no name where the API server has generated one. */
+    /** Returns the object's name. The request has none if the name was generated. */
     private static String name(PolicyRequest request) {
         ObjectNode object = request.object(request.itself());
         return request.name().isEmpty() && object != null ? Meta.of(object).name() : request.name();
     }
 
-    /** The mutating policies that may match a write of a resource, in the order in which they change it. */
+    /** Returns the mutating policies that may match a resource, in invocation order. */
     public List<BoundPolicy<MutatingPolicy>> mutators(GroupResource resource) {
         return mutatorsByResource.of(resource);
     }
@@ -150,14 +150,14 @@ public final class PolicySet {
         return new KnownParams(given, known);
     }
 
-    /** What the validating policies match, by their names. */
+    /** Returns the match constraints of the validating policies, by name. */
     public SortedMap<String, MatchConstraints> validating() {
         SortedMap<String, MatchConstraints> all = new TreeMap<>();
         validators.forEach(each -> all.put(each.name(), each.constraints()));
         return all;
     }
 
-    /** What the mutating policies match. */
+    /** Returns the match constraints of the mutating policies. */
     public List<MatchConstraints> mutating() {
         return mutators.stream().map(each -> each.policy().constraint()).toList();
     }
@@ -166,7 +166,7 @@ public final class PolicySet {
         return exceptions.values().stream().flatMap(List::stream).distinct().toList();
     }
 
-    /** What the policies look at in a cluster, beside the object in question. No object is in two of them. */
+    /** Returns the disjoint sets of additional cluster objects that the policies read. */
     public Set<Needed> needed() {
         Set<Needed> needed = new LinkedHashSet<>(List.of(new Needed(KnownObjects.NAMESPACE, "")));
         for (Validator validator : validators) {

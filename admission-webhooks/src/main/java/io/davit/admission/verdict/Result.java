@@ -5,20 +5,20 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What one policy says about a request that it applies to.
+ * The result of evaluating one policy against a matching request.
  *
  * @param violations empty if the request passes
- * @param exception the name of the one that excuses the violations; empty if none does
- * @param annotations the policy's own for the audit event, by key
- * @param nanos how long the policy took
+ * @param exception the name of the exception that exempts the violations; empty if there is none
+ * @param annotations the policy's audit annotations, by key
+ * @param nanos the evaluation time
  */
 public record Result(
         String policy, List<Violation> violations, String exception, Map<String, String> annotations, long nanos) {
 
-    /** A rule that does not hold. */
+    /** A failed validation. */
     public record Violation(Action action, String message, Reason reason) {}
 
-    /** In the words of metrics. */
+    /** The outcome, as labeled in metrics. */
     public enum Outcome {
         ALLOW,
         DENY,
@@ -27,12 +27,12 @@ public record Result(
         EXCEPTED
     }
 
-    /** The violations that no exception excuses. */
+    /** Returns the violations that are not exempt. */
     public List<Violation> counting() {
         return exception.isEmpty() ? violations : List.of();
     }
 
-    /** The strictest action that follows. */
+    /** Returns the strictest resulting action. */
     public Outcome outcome() {
         if (violations.isEmpty()) {
             return Outcome.ALLOW;
@@ -47,7 +47,7 @@ public record Result(
         return violations.stream().anyMatch(each -> each.action() == action);
     }
 
-    /** Each message once, whatever the actions. */
+    /** Returns the distinct messages, regardless of action. */
     public List<String> messages() {
         return violations.stream().map(Violation::message).distinct().toList();
     }

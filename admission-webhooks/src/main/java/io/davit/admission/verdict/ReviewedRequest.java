@@ -18,9 +18,11 @@ import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.databind.node.StringNode;
 
 /**
- * The {@code request} of an AdmissionReview, as policies see it. Objects in files, in a cluster and in audit logs are judged as such requests, too.
+ * The {@code request} of an AdmissionReview, as policies see it. Objects from files, scans and audit logs are evaluated
+ * as such requests too.
  *
- * <p>Its objects are there in one version only. Where the API server has converted them, that version is the request's one equivalent.
+ * <p>Its objects are available in only one version. If the API server converted them, that version is the request's
+ * only equivalent.
  */
 public final class ReviewedRequest implements PolicyRequest {
 
@@ -41,8 +43,8 @@ public final class ReviewedRequest implements PolicyRequest {
     private @Nullable Authorizer authorizer;
 
     /**
-     * @param namespaces finds one by its name
-     * @param authorizers for a {@code userInfo}
+     * @param namespaces looks up a namespace by name
+     * @param authorizers returns the authorizer for a {@code userInfo}
      */
     public ReviewedRequest(
             ObjectNode request, Function<String, ObjectNode> namespaces, Function<ObjectNode, Authorizer> authorizers) {
@@ -61,9 +63,9 @@ public final class ReviewedRequest implements PolicyRequest {
     }
 
     /**
-     * The creation of an object that exists already, or is in a file, by somebody without any rights.
+     * Returns a create request for an object from a cluster or a file, by a user without permissions.
      *
-     * @param object with its defaults
+     * @param object the object with its defaults
      */
     public static ReviewedRequest creating(
             GroupVersionResource resource, ObjectNode object, Function<String, ObjectNode> namespaces) {
@@ -78,7 +80,7 @@ public final class ReviewedRequest implements PolicyRequest {
         return new ReviewedRequest(request, namespaces, any -> new NoRights());
     }
 
-    /** The fields of a request that say which object it is about. */
+    /** Returns the request fields that identify an object. */
     public static ObjectNode about(GroupVersionResource resource, ObjectNode object) {
         GroupVersionKind kind = Manifest.kindOf(object);
         Meta meta = Meta.of(object);
@@ -107,19 +109,20 @@ public final class ReviewedRequest implements PolicyRequest {
         return from.get(field) instanceof StringNode text ? text.stringValue() : "";
     }
 
-    /** The version in which the objects are. */
+    /** Returns the version of the request's objects. */
     public MatchedVersion sent() {
         return sent;
     }
 
     /**
-     * Whether the objects are in the version that a policy wants. One that matches the version of the user's request gets that in a review of its own.
+     * Returns whether the objects are in the version that a policy expects. A policy that matches the originally
+     * requested version receives it in a separate review.
      */
     public boolean isFor(MatchConstraints constraints) {
         return sent.equals(itself) || sent.equals(constraints.match(this));
     }
 
-    /** Puts what a mutation has made in the place of the new object. */
+    /** Replaces the request's object with a mutated one. */
     public void replace(ObjectNode changed) {
         object = changed;
         namespaceLabels = null;

@@ -20,18 +20,18 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
-/** A validating policy with its bindings, in CEL or in Java. */
+/** A CEL or Java validating policy with its bindings. */
 sealed interface Validator {
 
     String name();
 
     MatchConstraints constraints();
 
-    /** Null when it does not apply to the request. */
+    /** Returns null if the policy does not match the request. */
     @Nullable
     Said evaluate(PolicyRequest request, KnownParams known);
 
-    /** A {@link Result} before exceptions. */
+    /** A {@link Result} before exceptions are applied. */
     record Said(List<Violation> violations, Map<String, String> annotations) {
 
         static final Said NOTHING = new Said(List.of(), Map.of());

@@ -1,4 +1,4 @@
-/** The verdicts of policies on objects, whether these are in files, in a cluster or on their way there. */
+/** Evaluates policies against admission requests, manifests and existing objects. */
 @NullMarked
 package io.davit.admission.verdict;
 

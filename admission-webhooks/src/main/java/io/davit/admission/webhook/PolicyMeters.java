@@ -10,7 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** Counts and times evaluations by policy and outcome, with the labels of kube-apiserver's metric for its own policies. */
+/** Counts and times evaluations by policy and outcome, with the same labels as kube-apiserver's policy metrics. */
 final class PolicyMeters {
 
     private static final Duration[] BUCKETS = Stream.of(100, 1_000, 5_000, 10_000, 100_000, 1_000_000)

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.function.Function;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The validating or the mutating policies, as one webhook. */
+/** Serves all validating or all mutating policies as one webhook. */
 public final class PolicyWebhook implements ReviewEndpoint {
 
     private final boolean mutates;
@@ -27,10 +27,10 @@ public final class PolicyWebhook implements ReviewEndpoint {
     private final PolicyMeters meters;
 
     /**
-     * What policies get from the cluster.
+     * The cluster lookups available to policies.
      *
-     * @param namespaces finds one by its name
-     * @param authorizers for a {@code userInfo}
+     * @param namespaces looks up a namespace by name
+     * @param authorizers returns the authorizer for a {@code userInfo}
      */
     public record Lookups(
             KnownObjects known,

@@ -35,7 +35,9 @@ final class ReviewResponse {
         this.response = Json.object().put("uid", uid);
     }
 
-    /** @throws BadReview when the body is no review */
+    /**
+     * @throws BadReview if the body is not an AdmissionReview
+     */
     static ObjectNode request(byte[] body) {
         JsonNode review;
         try {
@@ -67,11 +69,11 @@ final class ReviewResponse {
         if (!result.exception().isEmpty()) {
             exceptions.add(result.policy() + "=" + result.exception());
         }
-        // The API server puts the webhook's name and a slash before each key, and takes no second slash.
+        // The API server prefixes each key with the webhook's name and a slash, and rejects a second slash.
         result.annotations().forEach((key, value) -> annotate(key.replace('/', '.'), value));
     }
 
-    /** The first refusal gives the reason. */
+    /** Denies the request. The first denial determines the reason. */
     void refuse(Reason why, String message) {
         if (refusals.isEmpty()) {
             reason = why;

@@ -21,17 +21,20 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Has the API server ask about what some policy matches, and nothing else.
+ * Builds webhook rules that match exactly the requests that some policy matches.
  *
- * <p>One entry gets requests in the version that the user wrote. A webhook can't convert, so for each version that a policy names, a further entry gets the
- * requests in other versions, converted to it.
+ * <p>One webhook receives requests in their original version. The service cannot convert objects, so for each version
+ * that a policy names, an additional webhook receives the other versions converted to it.
  */
 final class WebhookRules {
 
     private static final String NAME = "policies.admission.davit.io";
     private static final String ANY = "*";
 
-    /** Nodes and the control plane must be able to start whatever a policy says. Controllers have service accounts, and their pods are checked. */
+    /**
+     * Exempts nodes and the control plane, which must start regardless of policies. Controllers use service accounts,
+     * so their pods are checked.
+     */
     private static final String NOT_OF_THE_SYSTEM = "!('system:nodes' in request.userInfo.?groups.orValue([]))"
             + " && !(request.userInfo.?username.orValue('') in ['system:apiserver', 'system:kube-scheduler'])";
 
@@ -76,7 +79,7 @@ final class WebhookRules {
                 .addToMatchConditions(new MatchCondition(notVital(), "is-not-vital"));
     }
 
-    /** Wildcards would also match questions about rights, and the Leases by which controllers lead. */
+    /** Excludes access reviews and leader election Leases, which wildcards would otherwise match. */
     private static String notVital() {
         return Stream.concat(
                         ExemptResources.all().stream(), Stream.of(new GroupResource("coordination.k8s.io", "leases")))

@@ -1,4 +1,4 @@
-/** Policies as admission webhooks: what the API server is told to ask, and the answers. */
+/** Serves policies as admission webhooks and builds their webhook configurations. */
 @NullMarked
 package io.davit.admission.webhook;
 

@@ -20,13 +20,13 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What is backed up, when, and how long the copies are kept. */
+/** Defines what to back up, the schedule, and the retention policy. */
 @Group("davit.io")
 @Version("v1")
 @ShortNames("bk")
 public class Backup extends CustomResource<Backup.Spec, Backup.Status> implements Namespaced {
 
-    /** What happens when it is time for a run while another one goes on. */
+    /** How to treat a run that is due while another is in progress. */
     public enum ConcurrencyPolicy {
         Allow,
         Forbid,
@@ -91,7 +91,7 @@ public class Backup extends CustomResource<Backup.Spec, Backup.Status> implement
             @Nullable
             Takeover takeover) {
 
-        /** Without a takeover. */
+        /** Creates a spec without a takeover. */
         public Spec(
                 @Nullable String source,
                 @Nullable List<Source> sources,
@@ -118,7 +118,7 @@ public class Backup extends CustomResource<Backup.Spec, Backup.Status> implement
         }
     }
 
-    /** Grandfather, father and son: how many days, weeks, months and years have a run each. */
+    /** Grandfather-father-son retention: the number of days, weeks, months and years for which one run is kept. */
     @ValidationRule(
             value = "self.daily + self.weekly + self.monthly + self.yearly > 0",
             message = "say for how many days, weeks, months or years one run is kept")
@@ -129,9 +129,9 @@ public class Backup extends CustomResource<Backup.Spec, Backup.Status> implement
             @Default("0") @PositiveOrZero int yearly) {}
 
     /**
-     * One part of what is backed up. With {@code volume} or {@code command} it is application data, else objects.
+     * A backup source: application data if {@code volume} or {@code command} is set, API objects otherwise.
      *
-     * @param namespaces with none and no {@code cluster}, the namespace of the Backup
+     * @param namespaces defaults to the Backup's namespace, unless {@code cluster} is set
      */
     @ValidationRule(
             value = "!(has(self.volume) && has(self.command))"
@@ -176,7 +176,7 @@ public class Backup extends CustomResource<Backup.Spec, Backup.Status> implement
                     + " The default value selects the operator's data mover image, if one is configured.")
             String image) {}
 
-    /** Runs in a pod that is there, or in one of its own. */
+    /** A pair of dump and restore commands that run in an existing pod or a temporary one. */
     @ValidationRule(
             value = "has(self.podSelector) != has(self.image)",
             message = "say where it runs: in a pod that podSelector finds, or in one of its own with image")

@@ -12,7 +12,7 @@ import io.fabric8.kubernetes.model.annotation.Version;
 import jakarta.validation.constraints.NotBlank;
 import org.jspecify.annotations.Nullable;
 
-/** Where copies go, and the key that they are encrypted with. */
+/** A storage location for backups, and its encryption key. */
 @Group("davit.io")
 @Version("v1")
 public class BackupLocation extends CustomResource<BackupLocation.Spec, BackupLocation.Status> implements Namespaced {
@@ -45,7 +45,7 @@ public class BackupLocation extends CustomResource<BackupLocation.Spec, BackupLo
             @Nullable
             Boolean readOnly) {
 
-        /** A writable location. */
+        /** Creates the spec of a writable location. */
         public Spec(
                 @Nullable Directory directory, @Nullable S3 s3, @Nullable Git git, @Nullable Encryption encryption) {
             this(directory, s3, git, encryption, null);
@@ -83,7 +83,7 @@ public class BackupLocation extends CustomResource<BackupLocation.Spec, BackupLo
             @Nullable
             Boolean forcePathStyle) {
 
-        /** With the default addressing style. */
+        /** Creates settings with the default addressing style. */
         public S3(
                 String bucket,
                 @Nullable String prefix,

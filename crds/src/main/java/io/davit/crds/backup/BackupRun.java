@@ -14,9 +14,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One copy of what a {@link Backup} names. Its condition {@code Verified} says whether the copy was restored and compared.
+ * One run of a {@link Backup}. Its {@code Verified} condition reports whether a test restore succeeded.
  *
- * <p>Deleting it, or the Backup, does not delete the copy: only retention does.
+ * <p>Deleting a BackupRun or its Backup does not delete the stored backup; only retention does.
  */
 @Group("davit.io")
 @Version("v1")
@@ -30,7 +30,6 @@ public class BackupRun extends CustomResource<BackupRun.Spec, BackupRun.Status> 
             @JsonPropertyDescription("When it was due, if a schedule started it.") @Nullable
             Instant scheduledTime) {}
 
-    /** @param progress in words, while it runs */
     public record Status(
             @PrinterColumn(name = "Progress")
             @JsonPropertyDescription("What it does now, or what became of it.")
@@ -84,7 +83,7 @@ public class BackupRun extends CustomResource<BackupRun.Spec, BackupRun.Status> 
             @Nullable
             List<MissingResource> missing) {
 
-        /** One without missing resources. */
+        /** Creates a status without missing resources. */
         public Status(
                 @Nullable String progress,
                 @Nullable Instant startTime,
@@ -116,7 +115,7 @@ public class BackupRun extends CustomResource<BackupRun.Spec, BackupRun.Status> 
                     null);
         }
 
-        /** One without unrestorable objects and restarts. */
+        /** Creates a status without unrestorable objects or restarts. */
         public Status(
                 @Nullable String progress,
                 @Nullable Instant startTime,
@@ -144,7 +143,7 @@ public class BackupRun extends CustomResource<BackupRun.Spec, BackupRun.Status> 
                     null);
         }
 
-        /** The same with this number of restarts. */
+        /** Returns a copy with the given restart count. */
         public Status withRestarts(int count) {
             return new Status(
                     progress,

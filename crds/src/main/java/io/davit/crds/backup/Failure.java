@@ -3,7 +3,7 @@ package io.davit.crds.backup;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import java.time.Instant;
 
-/** Why something was given up. */
+/** The cause of a permanent failure. */
 public record Failure(
         @JsonPropertyDescription("When it was given up.") Instant time,
 

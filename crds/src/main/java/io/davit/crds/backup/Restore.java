@@ -15,12 +15,12 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Brings back what a run copied. It happens once; another Restore does it again. */
+/** Restores a backup. A Restore runs once; create another one to restore again. */
 @Group("davit.io")
 @Version("v1")
 public class Restore extends CustomResource<Restore.Spec, Restore.Status> implements Namespaced {
 
-    /** What happens to an object that is there already and differs. */
+    /** How to treat an existing object that differs from the backup. */
     public enum ConflictPolicy {
         Skip,
         Update,
@@ -80,7 +80,6 @@ public class Restore extends CustomResource<Restore.Spec, Restore.Status> implem
             @Default("false") @JsonPropertyDescription("Changes nothing; the status shows what would be changed.")
             boolean dryRun) {}
 
-    /** @param progress in words */
     public record Status(
             @PrinterColumn(name = "Progress")
             @JsonPropertyDescription("What it does now, or what became of it.")
@@ -124,7 +123,7 @@ public class Restore extends CustomResource<Restore.Spec, Restore.Status> implem
             @Nullable
             List<String> warnings) {
 
-        /** One without warnings. */
+        /** Creates a status without warnings. */
         public Status(
                 @Nullable String progress,
                 @Nullable String run,
@@ -152,7 +151,7 @@ public class Restore extends CustomResource<Restore.Spec, Restore.Status> implem
                     null);
         }
 
-        /** The same with these warnings. */
+        /** Returns a copy with the given warnings. */
         public Status withWarnings(@Nullable List<String> all) {
             return new Status(
                     progress,
@@ -169,7 +168,7 @@ public class Restore extends CustomResource<Restore.Spec, Restore.Status> implem
                     all == null || all.isEmpty() ? null : all);
         }
 
-        /** One without restarts. */
+        /** Creates a status without restarts. */
         public Status(
                 @Nullable String progress,
                 @Nullable String run,
@@ -184,7 +183,7 @@ public class Restore extends CustomResource<Restore.Spec, Restore.Status> implem
             this(progress, run, total, created, updated, skipped, failed, changes, completionTime, failure, null);
         }
 
-        /** The same with this number of restarts. */
+        /** Returns a copy with the given restart count. */
         public Status withRestarts(int count) {
             return new Status(
                     progress,
@@ -201,7 +200,7 @@ public class Restore extends CustomResource<Restore.Spec, Restore.Status> implem
                     warnings);
         }
 
-        /** While it goes on. */
+        /** Creates the status of a restore in progress. */
         public Status(
                 @Nullable String progress,
                 @Nullable String run,
@@ -214,7 +213,7 @@ public class Restore extends CustomResource<Restore.Spec, Restore.Status> implem
             this(progress, run, total, created, updated, skipped, failed, changes, null, null);
         }
 
-        /** The same after the end. */
+        /** Returns a copy that is marked as completed at the given time. */
         public Status completed(Instant time) {
             return new Status(
                     progress, run, total, created, updated, skipped, failed, changes, time, null, restarts, warnings);

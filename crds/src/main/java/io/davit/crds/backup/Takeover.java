@@ -5,7 +5,10 @@ import jakarta.validation.constraints.NotBlank;
 import jakarta.validation.constraints.NotEmpty;
 import java.util.List;
 
-/** Lets one cluster expire what other clusters wrote. A cluster is identified by the UID of its namespace {@code kube-system}. */
+/**
+ * Allows one cluster to expire backups that other clusters wrote. A cluster is identified by the UID of its {@code
+ * kube-system} namespace.
+ */
 public record Takeover(
         @NotBlank
         @JsonPropertyDescription("The cluster that takes over: the UID of its namespace kube-system."

@@ -1,4 +1,4 @@
-/** The kinds of the backup operator. */
+/** The custom resources of the backup operator. */
 @NullMarked
 package io.davit.crds.backup;
 

@@ -7,7 +7,7 @@ import jakarta.validation.constraints.NotEmpty;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** How to reach an etcd cluster. */
+/** The connection settings of an etcd cluster. */
 public record EtcdConnection(
         @NotEmpty
         @JsonPropertyDescription("The client URLs of its members, such as https://10.0.0.1:2379."

@@ -13,7 +13,7 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps the databases of an etcd cluster small, and gets it out of a {@code NOSPACE} alarm. */
+/** Defragments the members of an etcd cluster and recovers from {@code NOSPACE} alarms. */
 @Group("davit.io")
 @Version("v1")
 public class EtcdMaintenance extends CustomResource<EtcdMaintenance.Spec, EtcdMaintenance.Status>

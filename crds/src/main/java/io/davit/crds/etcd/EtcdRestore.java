@@ -19,8 +19,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brings back members of an etcd cluster: all of them from a snapshot, or a lost one while the others go on. It runs once, even if it is deleted and
- * created again; one with another name or spec runs anew.
+ * Restores an etcd cluster from a snapshot, or replaces one lost member of a running cluster. An EtcdRestore runs once,
+ * even if it is deleted and recreated; to run again, it needs a different name or spec.
  */
 @Group("davit.io")
 @Version("v1")
@@ -79,7 +79,7 @@ public class EtcdRestore extends CustomResource<EtcdRestore.Spec, EtcdRestore.St
             @Nullable
             Instant toTime) {
 
-        /** One without a point in time. */
+        /** Creates a spec without {@code toTime}. */
         public Spec(
                 @Nullable String schedule,
                 @Nullable String snapshot,
@@ -113,7 +113,6 @@ public class EtcdRestore extends CustomResource<EtcdRestore.Spec, EtcdRestore.St
             @Nullable
             String directory) {}
 
-    /** @param progress in words */
     public record Status(
             @PrinterColumn(name = "Progress")
             @JsonPropertyDescription("What happens now, or what became of it.")
@@ -140,7 +139,7 @@ public class EtcdRestore extends CustomResource<EtcdRestore.Spec, EtcdRestore.St
             @Nullable
             Integer restarts) {
 
-        /** One without restarts. */
+        /** Creates a status without restarts. */
         public Status(
                 @Nullable String progress,
                 @Nullable String snapshot,
@@ -151,7 +150,7 @@ public class EtcdRestore extends CustomResource<EtcdRestore.Spec, EtcdRestore.St
             this(progress, snapshot, revision, members, completionTime, failure, null);
         }
 
-        /** The same with this number of restarts. */
+        /** Returns a copy with the given restart count. */
         public Status withRestarts(int count) {
             return new Status(
                     progress, snapshot, revision, members, completionTime, failure, count == 0 ? null : count);

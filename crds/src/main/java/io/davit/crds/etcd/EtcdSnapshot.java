@@ -13,9 +13,10 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One snapshot of everything in an etcd cluster. Its condition {@code Verified} says whether it was restored and compared with what etcd had.
+ * A full snapshot of an etcd cluster. Its {@code Verified} condition reports whether a test restore matched etcd's
+ * data.
  *
- * <p>Deleting it does not delete the copy: only the retention of its schedule does.
+ * <p>Deleting an EtcdSnapshot does not delete the stored snapshot; only its schedule's retention does.
  */
 @Group("davit.io")
 @Version("v1")
@@ -38,7 +39,6 @@ public class EtcdSnapshot extends CustomResource<EtcdSnapshot.Spec, EtcdSnapshot
             @JsonPropertyDescription("When it was due, if a schedule started it.") @Nullable
             Instant scheduledTime) {}
 
-    /** @param progress in words, while it goes on */
     public record Status(
             @PrinterColumn(name = "Progress")
             @JsonPropertyDescription("What happens now, or what became of it.")
@@ -74,7 +74,7 @@ public class EtcdSnapshot extends CustomResource<EtcdSnapshot.Spec, EtcdSnapshot
             @Nullable
             Integer restarts) {
 
-        /** One without restarts. */
+        /** Creates a status without restarts. */
         public Status(
                 @Nullable String progress,
                 @Nullable Instant startTime,
@@ -98,7 +98,7 @@ public class EtcdSnapshot extends CustomResource<EtcdSnapshot.Spec, EtcdSnapshot
                     null);
         }
 
-        /** The same with this number of restarts. */
+        /** Returns a copy with the given restart count. */
         public Status withRestarts(int count) {
             return new Status(
                     progress,

@@ -14,7 +14,7 @@ import jakarta.validation.constraints.Positive;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/** When snapshots of an etcd cluster are taken, and how long they are kept. In between, all changes are kept as well. */
+/** Defines the schedule and retention of etcd snapshots. Changes between snapshots are recorded as well. */
 @Group("davit.io")
 @Version("v1")
 public class EtcdSnapshotSchedule extends CustomResource<EtcdSnapshotSchedule.Spec, EtcdSnapshotSchedule.Status>
@@ -57,7 +57,7 @@ public class EtcdSnapshotSchedule extends CustomResource<EtcdSnapshotSchedule.Sp
             @Nullable
             Takeover takeover) {
 
-        /** Without a takeover. */
+        /** Creates a spec without a takeover. */
         public Spec(
                 @Nullable EtcdConnection etcd,
                 String schedule,

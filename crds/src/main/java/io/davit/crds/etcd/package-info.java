@@ -1,4 +1,4 @@
-/** The kinds of the etcd snapshot operator. */
+/** The custom resources of the etcd snapshot operator. */
 @NullMarked
 package io.davit.crds.etcd;
 

@@ -11,7 +11,7 @@ import io.davit.operator.RbacRule;
 import io.davit.operator.Reported;
 import java.util.Optional;
 
-/** Says whether copies can be written to a BackupLocation. */
+/** Reconciles BackupLocations by checking that they are usable. */
 @Operator
 @RbacRule(resources = "secrets", verbs = "create", allNamespaces = true)
 public final class BackupLocations {
@@ -33,7 +33,7 @@ public final class BackupLocations {
             }
             return locations.check(location);
         } catch (RuntimeException e) {
-            // Somebody may correct a Secret or a bucket, which nobody tells.
+            // Retry, because no event signals that a Secret or a bucket was fixed.
             throw Trouble.of(e).retry(location);
         }
     }

@@ -20,13 +20,16 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Backups in numbers. */
+/** The metrics of the backup operator. */
 final class BackupMeters {
 
     private static final String NAME = "davit.backup.";
     private static final List<String> RESULTS = List.of("verified", "partial", "different", "failed", "written");
 
-    /** Each Backup is looked at once an hour; one that was not is gone, and has no numbers any more. */
+    /**
+     * Every Backup is reconciled hourly. One that was not seen for this long has been deleted, and its meters are
+     * removed.
+     */
     private static final Duration GONE = Duration.ofHours(3);
 
     private final MeterRegistry registry;
@@ -39,10 +42,10 @@ final class BackupMeters {
     }
 
     /**
-     * A Backup at a time.
+     * The state of a Backup at one point in time.
      *
-     * @param verified when the newest verified run was started; the Backup's creation, if there is none
-     * @param interval between two times of its schedule; null without one
+     * @param verified the start time of the latest verified run, or the Backup's creation time if there is none
+     * @param interval the time between two scheduled runs; null without a schedule
      */
     private record Seen(
             Instant at, Instant verified, @Nullable Duration interval, long missed) {}
@@ -74,7 +77,7 @@ final class BackupMeters {
 
     private Shown register(Key key, Shown shown) {
         Tags tags = tags(key.namespace(), key.name());
-        // From the start: Prometheus sees no increase in a counter that begins at 1.
+        // Register the counters at zero: Prometheus detects no increase in a counter that starts at 1.
         RESULTS.forEach(result -> runs(tags, result));
         gauge(
                 "verified.age",

@@ -23,17 +23,17 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Everything that backs up and restores, with what its parts share. */
+/** The backup and restore controllers, wired with their shared components. */
 public record BackupOperators(BackupPlans backups, BackupRuns runs, Restores restores, BackupLocations locations) {
 
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     /**
-     * For one cluster.
+     * Creates the controllers for one cluster.
      *
-     * @param client with all rights
-     * @param home where copies go that name no location
-     * @param most how many runs go on at once
+     * @param client a client with full permissions
+     * @param home the default backup location
+     * @param most the maximum number of concurrent runs
      */
     public static BackupOperators of(
             KubernetesClient client,
@@ -45,7 +45,7 @@ public record BackupOperators(BackupPlans backups, BackupRuns runs, Restores res
         return of(client, json, home, DataMover.DEFAULT, most, clock, registry);
     }
 
-    /** The same with other settings for the pods that transfer files. */
+    /** Creates the controllers with custom data mover settings. */
     public static BackupOperators of(
             KubernetesClient client,
             KubernetesJson json,
@@ -92,7 +92,7 @@ public record BackupOperators(BackupPlans backups, BackupRuns runs, Restores res
                 new BackupLocations(locations, git));
     }
 
-    /** As a cluster of operators takes them. */
+    /** Returns the controllers, keyed by their operator plans. */
     public Map<OperatorPlan, Object> plans() {
         return Stream.of(backups, runs, restores, locations)
                 .collect(Collectors.toMap(operator -> OperatorPlan.of(operator.getClass()), Function.identity()));

@@ -29,7 +29,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Starts a BackupRun whenever the schedule of a Backup says so, and deletes the copies that are no longer kept. */
+/** Reconciles Backups: creates BackupRuns on schedule and deletes expired backups. */
 @Operator
 @RbacRule(apiGroups = "davit.io", resources = "backupruns", verbs = "delete")
 public final class BackupPlans {
@@ -48,13 +48,13 @@ public final class BackupPlans {
         Schedules.zone(backup);
     }
 
-    /** All in the namespace: those that people start have no labels. */
+    /** Selects all runs in the namespace, because manually created ones have no labels. */
     @Related
     Selection<BackupRun> runs(Backup backup) {
         return Selection.all();
     }
 
-    /** Runs stay when their Backup is deleted, as the copies do. */
+    /** Returns the run that is due. Like the stored backups, runs outlive their Backup. */
     @Desired(keep = true, awaited = false)
     Optional<BackupRun> next(Backup backup, List<BackupRun> runs, Now now) {
         return Schedules.due(backup, own(backup, runs), now).flatMap(Due::start).map(time -> {
@@ -65,7 +65,7 @@ public final class BackupPlans {
         });
     }
 
-    /** After each run, too; here for rules that change, and for days on which nothing runs. */
+    /** Applies retention. It is also applied after each run; this covers policy changes and days without runs. */
     @External(keep = true, every = "1h")
     Ownership.Notice retention(Backup backup, Progress<Ownership.Notice> progress) {
         try {
@@ -84,7 +84,7 @@ public final class BackupPlans {
     Backup.Status status(Backup backup, List<BackupRun> runs, Now now) {
         List<BackupRun> own = own(backup, runs);
         Backup.Status before = backup.getStatus();
-        // A run that could not be made is still due: nothing is settled before it is there.
+        // A run that could not be created is still due: its time is recorded only once the BackupRun exists.
         Optional<Due> due =
                 Schedules.due(backup, own, now).filter(each -> each.start().isEmpty());
         Backup.Status status = new Backup.Status(
@@ -105,7 +105,7 @@ public final class BackupPlans {
                 .orElse(null);
     }
 
-    /** Also after its BackupRun was deleted. Times in the future are from a wrong clock. */
+    /** Returns the last verified time, even if its BackupRun was deleted. Future times are ignored as clock errors. */
     private static @Nullable Instant lastVerified(Backup.@Nullable Status before, List<BackupRun> runs, Now now) {
         return Stream.concat(
                         Stream.ofNullable(before).map(Backup.Status::lastVerifiedTime),
@@ -118,7 +118,7 @@ public final class BackupPlans {
                 .orElse(null);
     }
 
-    /** What became of the last run that ended. */
+    /** Reports the result of the latest finished run. */
     @Reported
     Optional<Condition> verified(Backup backup, List<BackupRun> runs) {
         return own(backup, runs).stream()

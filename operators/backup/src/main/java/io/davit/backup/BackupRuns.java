@@ -10,7 +10,7 @@ import io.davit.operator.Stalled;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.util.Optional;
 
-/** Makes the copy that a BackupRun stands for, and restores it for a test. */
+/** Reconciles BackupRuns: takes the backup and verifies it with a test restore. */
 @Operator
 public final class BackupRuns {
 
@@ -31,7 +31,9 @@ public final class BackupRuns {
         return status;
     }
 
-    /** Keeps a run that failed from being {@code Ready}. The message of the condition starts with the name of this method. */
+    /**
+     * Prevents a failed run from becoming {@code Ready}. The condition's message starts with the name of this method.
+     */
     @External(keep = true, every = "1d")
     void failed(BackupRun run, BackupRun.Status copy) {
         if (copy.failure() != null) {
@@ -42,7 +44,7 @@ public final class BackupRuns {
         }
     }
 
-    /** Adds to the message of {@code Ready} that the operator has restarted during the work. It has no condition of its own. */
+    /** Adds a note about operator restarts to the message of {@code Ready}. Reports no separate condition. */
     @Reported
     Optional<Condition> restarted(BackupRun run, Optional<BackupRun.Status> copy) {
         Optional<Integer> restarts = copy.filter(status -> status.completionTime() == null && status.failure() == null)

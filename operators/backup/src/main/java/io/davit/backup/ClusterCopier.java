@@ -21,7 +21,10 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Copies from and into a cluster. What commands in pods take, and restores, is given to the operator where it is needed. */
+/**
+ * Backs up from and restores into a cluster. Permissions for exec and for restoring are granted separately, where they
+ * are needed.
+ */
 @RbacRule(
         apiGroups = "*",
         resources = "*",

@@ -8,21 +8,21 @@ import io.davit.repository.run.RunWriter;
 import io.davit.repository.run.Verification;
 import java.util.function.Consumer;
 
-/** Makes copies, proves them, and brings back what they have. */
+/** Takes, verifies and restores backups. */
 interface Copier {
 
-    /** Copies what the Backup names into the run. */
+    /** Writes the Backup's sources to the run. */
     Captured capture(Backup backup, RunWriter run, Consumer<String> progress);
 
-    /** Restores the run for a test. */
+    /** Verifies the run with a test restore. */
     Verification verify(RunReader run);
 
     Restore.Status restore(Restore restore, RunReader run, Consumer<Restore.Status> progress);
 
     /**
-     * Deletes the pods of an attempt that the operator did not finish.
+     * Deletes the pods of an interrupted attempt.
      *
-     * @param owner the id of a run, or the uid of a Restore
+     * @param owner the ID of a run, or the UID of a Restore
      */
     void deleteLeftoverPods(String owner);
 }

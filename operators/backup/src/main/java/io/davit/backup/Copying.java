@@ -37,10 +37,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes the copy of a BackupRun, and restores it for a test.
+ * Takes and verifies the backup of a BackupRun.
  *
- * <p>What is done is read in the repository alone. So after a crash at any moment the work goes on where it was, or begins anew, and two operators
- * that work at once make one copy.
+ * <p>The repository is the only record of progress. After a crash at any point, the work therefore resumes or restarts,
+ * and two concurrent operators produce a single backup.
  */
 final class Copying {
 
@@ -57,13 +57,15 @@ final class Copying {
     private final InstantSource clock;
     private final Instant began;
 
-    /** Each copy that is restored for a test has an API server in memory. */
+    /** Limits concurrent runs, because each verification starts an in-memory API server. */
     private final Semaphore turns;
 
     private final int most;
     private final Restarts restarts = new Restarts();
 
-    /** @param most how many runs go on at once */
+    /**
+     * @param most the maximum number of concurrent runs
+     */
     Copying(
             ApiClient api,
             Locations locations,
@@ -84,9 +86,9 @@ final class Copying {
     }
 
     /**
-     * Does what is left to do.
+     * Performs the remaining steps of the run.
      *
-     * @throws Waiting if another try may help
+     * @throws Waiting if a retry may succeed
      */
     BackupRun.Status copy(BackupRun run, Consumer<BackupRun.Status> listener) {
         BackupRun.Status before = Objects.requireNonNullElse(run.getStatus(), RunStatus.of(QUEUED));
@@ -111,7 +113,8 @@ final class Copying {
                     }
                     Backup backup = backup(run);
                     endOthers(run, backup);
-                    // Alone after a restart: if this run crashes the operator, no other run fails with it.
+                    // Run exclusively after a restart, so that a run that crashes the operator does not fail other
+                    // runs.
                     return inTurn(run, backup, count > 0 ? most : 1, progress);
                 },
                 trouble -> RunStatus.failed(before, new Failure(clock.instant(), trouble.reason(), trouble.message())));
@@ -119,7 +122,10 @@ final class Copying {
         return result.withRestarts(count);
     }
 
-    /** The last attempt may have completed without saying so. The repository is asked only once, in case that is what crashes the operator. */
+    /**
+     * Fails the run, unless its last attempt completed without updating the status. The repository is checked only
+     * once, in case that check is what crashes the operator.
+     */
     private BackupRun.Status giveUp(BackupRun run, int count) {
         BackupRun.Status status = count == Restarts.LIMIT ? retold(run) : run.getStatus();
         if (status.completionTime() == null) {
@@ -128,7 +134,7 @@ final class Copying {
         return status;
     }
 
-    /** What the repository tells of a complete run today: somebody may have tested it again. */
+    /** Reloads the status of a completed run from the repository, because it may have been verified again. */
     private BackupRun.Status retold(BackupRun run) {
         try {
             Backup backup = backup(run);
@@ -162,7 +168,7 @@ final class Copying {
                 .orElseThrow(() -> new Waiting("Missing", "Backup %s/%s does not exist".formatted(namespace, name)));
     }
 
-    /** A scheduled run takes the place of earlier ones that go on, where the Backup says so. */
+    /** Cancels earlier runs in progress if this run is scheduled and the concurrency policy is {@code Replace}. */
     private void endOthers(BackupRun run, Backup backup) {
         Instant time = run.getSpec().scheduledTime();
         if (time != null && backup.getSpec().concurrencyPolicy() == ConcurrencyPolicy.Replace) {
@@ -222,7 +228,7 @@ final class Copying {
             if (e.reason() != Reason.Exists) {
                 throw e;
             }
-            return repository.run(id).orElseThrow(() -> e); // another operator was faster
+            return repository.run(id).orElseThrow(() -> e); // another operator committed it first
         }
     }
 
@@ -230,7 +236,7 @@ final class Copying {
         Instant started = clock.instant();
         try (writer) {
             progress.accept(RunStatus.of("copies", started, writer));
-            settleSnapshots(backup, writer.id(), Optional.empty()); // no earlier try can complete the run any more
+            settleSnapshots(backup, writer.id(), Optional.empty()); // earlier attempts can no longer commit the run
             Captured captured =
                     copier.capture(backup, writer, doing -> progress.accept(RunStatus.of(doing, started, writer)));
             Missing.of(captured.facts())
@@ -242,7 +248,7 @@ final class Copying {
             try {
                 return writer.commit(RunFacts.of(captured, run));
             } catch (RepositoryException e) {
-                if (e.reason() != Reason.Unavailable) { // else the run may be there all the same
+                if (e.reason() != Reason.Unavailable) { // otherwise the commit may have succeeded
                     Capture.giveUp(api, captured, backup.getMetadata().getNamespace(), e);
                 }
                 throw e;
@@ -250,7 +256,7 @@ final class Copying {
         }
     }
 
-    /** A try that was cut off may have left some. */
+    /** Cleans up the volume snapshots that an interrupted attempt may have left. */
     private void settleSnapshots(Backup backup, RunId id, Optional<Run> copy) {
         List<Backup.Source> sources = backup.getSpec().sources();
         if (sources != null && sources.stream().anyMatch(source -> source.volume() != null)) {
@@ -258,7 +264,7 @@ final class Copying {
         }
     }
 
-    /** A copy of this name may be there from a BackupRun that was deleted: it says nothing about this one. */
+    /** Rejects a stored backup that belongs to a deleted BackupRun of the same name. */
     private static void refuseAnother(Run copy, BackupRun run) {
         if (!RunFacts.isOf(copy, run)) {
             throw new RepositoryException(
@@ -268,7 +274,9 @@ final class Copying {
         }
     }
 
-    /** Opens the location anew, as whoever needs the copy one day: its key may have been lost or replaced since. */
+    /**
+     * Verifies the backup. Reopens the location, as a restore would, because its key may have been lost or replaced.
+     */
     private Run verified(Backup backup, Run copy, Consumer<BackupRun.Status> progress) {
         try (Repository repository = locations.open(backup)) {
             Verification result = test(repository, copy);
@@ -296,7 +304,9 @@ final class Copying {
         }
     }
 
-    /** They may share what is damaged, and retention must not count them then. */
+    /**
+     * Verifies the other backups again: they may share the corrupt data, in which case retention must not count them.
+     */
     private void testOthers(Repository repository, Run failed) {
         for (Run copy : repository.runs(failed.id().series())) {
             if (copy.isVerified() && !copy.id().equals(failed.id())) {
@@ -312,7 +322,7 @@ final class Copying {
         }
     }
 
-    /** The run is good whatever comes of it; the Backup tells if it goes wrong for long. */
+    /** Applies retention. A failure does not affect the run; the Backup reports persistent failures. */
     private void tidy(Backup backup, Repository repository) {
         try {
             housekeeping.tidy(backup, repository);

@@ -18,7 +18,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Collects the garbage of each location once in an hour, whoever asks for it: a Lease says when it was done. */
+/** Garbage-collects each location at most once an hour. A Lease records the last collection. */
 @RbacRule(
         apiGroups = "coordination.k8s.io",
         resources = "leases",
@@ -38,8 +38,8 @@ final class GarbageCollection {
     private final InstantSource clock;
 
     /**
-     * @param home the operator's own namespace, which has the Lease of its own location
-     * @param identity distinct for each operator
+     * @param home the operator's namespace, which holds the Lease of the default location
+     * @param identity unique to each operator instance
      */
     GarbageCollection(ApiClient api, String home, String identity, InstantSource clock) {
         this.api = api;
@@ -58,7 +58,7 @@ final class GarbageCollection {
         }
     }
 
-    /** Takes the Lease, unless somebody has had it for less than an hour. */
+    /** Acquires the Lease, unless it was acquired within the last hour. */
     private boolean acquire(String namespace, String name) {
         Instant now = clock.instant();
         Optional<Lease> held = api.get(LEASES, namespace, name);
@@ -87,13 +87,13 @@ final class GarbageCollection {
             return true;
         } catch (KubernetesClientException e) {
             if (e.getCode() == 409) {
-                return false; // somebody else was faster
+                return false; // another instance acquired it first
             }
             throw e;
         }
     }
 
-    /** A time in the future is from a wrong clock. */
+    /** Returns whether the Lease was acquired recently. A future time is treated as a clock error. */
     private static boolean isFresh(Lease lease, Instant now) {
         if (lease.getSpec() == null || lease.getSpec().getRenewTime() == null) {
             return false;

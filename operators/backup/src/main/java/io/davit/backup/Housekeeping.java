@@ -24,7 +24,10 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Deletes what a Backup no longer keeps: copies with their BackupRuns, old failures, and what is left of both in the location. */
+/**
+ * Applies a Backup's retention policy: deletes expired backups, their BackupRuns, old failed runs, and their leftover
+ * data in the location.
+ */
 final class Housekeeping {
 
     private static final Logger LOG = LoggerFactory.getLogger(Housekeeping.class);
@@ -47,7 +50,7 @@ final class Housekeeping {
         this.clock = clock;
     }
 
-    /** The same for a Backup whose location is not open. */
+    /** Opens the Backup's location and applies retention. */
     Ownership.Notice tidy(Backup backup) {
         if (git.has(backup)) {
             OldRunsWithoutCopy.of(runs(backup), clock.instant()).forEach(api::delete);
@@ -67,7 +70,10 @@ final class Housekeeping {
                 .toList();
     }
 
-    /** A BackupRun goes before its copy: if this is cut off in between, the copy goes the next time. */
+    /**
+     * Applies retention. A BackupRun is deleted before its backup; after an interruption, the next pass deletes the
+     * backup.
+     */
     Ownership.Notice tidy(Backup backup, Repository repository) {
         Instant now = clock.instant();
         String namespace = backup.getMetadata().getNamespace();
@@ -98,7 +104,7 @@ final class Housekeeping {
         return ownership.notice();
     }
 
-    /** Of runs that nobody goes on with, since their BackupRuns were deleted. */
+    /** Cleans up the volume snapshots of incomplete runs whose BackupRuns were deleted. */
     private void settleSnapshots(String series, List<BackupRun> runs, Repository repository, Instant now) {
         Set<String> going = runs.stream()
                 .filter(Schedules::goesOn)
@@ -109,7 +115,7 @@ final class Housekeeping {
                 .forEach(run -> UnsettledSnapshots.settle(api, run, repository.run(run)));
     }
 
-    /** Leaves out what Restores of any namespace still read. */
+    /** Filters out the backups that a Restore in any namespace is still reading. */
     private List<Run> withoutRestored(List<Run> copies) {
         if (copies.isEmpty()) {
             return copies;

@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Deletes the pods of BackupRuns and Restores that have ended or been deleted. The garbage collector cannot: such a pod is often in another namespace
- * than its resource. Every replica of the operator may do this at any time.
+ * Deletes the pods of finished or deleted BackupRuns and Restores. The garbage collector cannot, because such a pod is
+ * often in a different namespace from its resource. Safe to run on every replica at any time.
  */
 public final class LeftoverPods implements AutoCloseable {
 
@@ -35,7 +35,7 @@ public final class LeftoverPods implements AutoCloseable {
         this.api = new ApiClient(client, json, Duration.ofSeconds(30));
     }
 
-    /** Deletes them soon, and then every minute until this is closed. */
+    /** Starts deleting leftover pods every minute until closed. */
     public void start() {
         var _ = timer.scheduleWithFixedDelay(this::delete, 10, 60, TimeUnit.SECONDS);
     }

@@ -10,8 +10,8 @@ import java.util.Objects;
 import java.util.stream.IntStream;
 
 /**
- * BackupRuns that go by their age, since they have no copy that retention could delete: failed ones, and those that wrote files into Git. The newest ten stay for
- * a week, so that people see them.
+ * Expires BackupRuns that have no stored backup, and so are not subject to retention: failed runs and Git exports. The
+ * latest ten are kept for a week for inspection.
  */
 final class OldRunsWithoutCopy {
 
@@ -20,7 +20,9 @@ final class OldRunsWithoutCopy {
 
     private OldRunsWithoutCopy() {}
 
-    /** @param runs of one Backup */
+    /**
+     * @param runs the runs of one Backup
+     */
     static List<BackupRun> of(List<BackupRun> runs, Instant now) {
         List<BackupRun> ended = runs.stream()
                 .filter(OldRunsWithoutCopy::hasNoCopy)

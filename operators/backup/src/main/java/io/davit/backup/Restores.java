@@ -11,7 +11,7 @@ import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import java.util.Optional;
 
-/** Brings back what was lost. */
+/** Reconciles Restores. */
 @Operator
 public final class Restores {
 
@@ -26,7 +26,10 @@ public final class Restores {
         return restoring.restore(restore, progress::report);
     }
 
-    /** Keeps a Restore with failures from being {@code Ready}. The message of the condition starts with the name of this method. */
+    /**
+     * Prevents a Restore with failures from becoming {@code Ready}. The condition's message starts with the name of
+     * this method.
+     */
     @External(keep = true, every = "1d")
     void failed(Restore resource, Restore.Status restore) {
         if (restore.failure() != null) {
@@ -37,7 +40,7 @@ public final class Restores {
         }
     }
 
-    /** Adds to the message of {@code Ready} that the operator has restarted during the work. It has no condition of its own. */
+    /** Adds a note about operator restarts to the message of {@code Ready}. Reports no separate condition. */
     @Reported
     Optional<Condition> restarted(Restore resource, Optional<Restore.Status> restore) {
         Optional<Integer> restarts = restore.filter(
@@ -49,7 +52,7 @@ public final class Restores {
         return Optional.empty();
     }
 
-    /** Present only if there are warnings. */
+    /** Reports a condition only if there are warnings. */
     @Reported
     Optional<Condition> warning(Restore resource, Optional<Restore.Status> restore) {
         return restore.map(Restore.Status::warnings)

@@ -22,7 +22,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Brings back what a Restore names, once. After a crash it goes on with the same run. */
+/** Runs a Restore once. After a crash, it resumes with the same backup. */
 final class Restoring {
 
     private static final int MAX_WARNINGS = 100;
@@ -105,7 +105,10 @@ final class Restoring {
                         .withWarnings(before.warnings());
     }
 
-    /** With what earlier calls have restored: else a command would run again, over newer data, after the next interruption. */
+    /**
+     * Carries over what earlier attempts restored. Otherwise a restore command would run again after the next
+     * interruption and overwrite newer data.
+     */
     static Restore.Status keeping(Restore.@Nullable Status before, Restore.Status status) {
         List<String> warnings = Stream.concat(Stream.ofNullable(before), Stream.of(status))
                 .flatMap(each -> Stream.ofNullable(each.warnings()).flatMap(List::stream))
@@ -148,7 +151,7 @@ final class Restoring {
         }
     }
 
-    /** The copy that a Restore has chosen, or names. */
+    /** Returns the run that the Restore has selected or specifies. */
     static Optional<RunId> chosen(Restore restore) {
         return Optional.ofNullable(restore.getStatus())
                 .map(Restore.Status::run)

@@ -5,10 +5,10 @@ import io.davit.crds.backup.BackupRun;
 import io.davit.repository.run.Run;
 import tools.jackson.databind.node.ObjectNode;
 
-/** What a copy tells of itself. */
+/** The metadata stored with a backup. */
 final class RunFacts {
 
-    /** Has the others, apart from what the capture says. */
+    /** The field that holds all metadata except that of the capture. */
     private static final String RUN = "run";
 
     private static final String UID = "uid";

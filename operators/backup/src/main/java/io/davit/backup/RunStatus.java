@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What a BackupRun tells. */
+/** Builds and interprets the status of a BackupRun. */
 final class RunStatus {
 
     private RunStatus() {}
@@ -25,18 +25,18 @@ final class RunStatus {
         return new Status(progress, null, null, null, null, null, null, null, null, null);
     }
 
-    /** While the copy is written. */
+    /** Returns the status while the backup is being written. */
     static Status of(String progress, Instant started, RunWriter writer) {
         return new Status(
                 progress, seconds(started), null, null, writer.bytes(), writer.storedBytes(), null, null, null, null);
     }
 
-    /** While a complete copy is restored for a test. */
+    /** Returns the status while the backup is being verified. */
     static Status of(String progress, Run copy) {
         return of(progress, copy, null);
     }
 
-    /** After the end. */
+    /** Returns the final status. */
     static Status of(Run copy) {
         return of(
                 summary(copy) + (copy.isPartial() ? ", " + Missing.summary(Missing.of(copy)) : "") + fileWarnings(copy),
@@ -90,13 +90,13 @@ final class RunStatus {
         return warnings.isEmpty() ? "" : "; " + String.join("; ", warnings.subList(0, Math.min(warnings.size(), 10)));
     }
 
-    /** Whether nothing is left to do. */
+    /** Returns whether the run has finished. */
     static boolean hasEnded(BackupRun run) {
         Status status = run.getStatus();
         return status != null && (status.failure() != null || status.completionTime() != null);
     }
 
-    /** Whether its backup is complete, and verified unless it is in Git. */
+    /** Returns whether the backup is complete and, unless it is a Git export, verified. */
     static boolean isGood(BackupRun run) {
         Status status = run.getStatus();
         return status != null

@@ -16,12 +16,14 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
-/** Reads the schedule of a Backup. */
+/** Parses and evaluates the schedule of a Backup. */
 final class Schedules {
 
     private Schedules() {}
 
-    /** @throws Stalled if it is none */
+    /**
+     * @throws Stalled if the schedule is invalid
+     */
     static Optional<CronSchedule> of(Backup backup) {
         String text = backup.getSpec().schedule();
         if (text == null) {
@@ -48,7 +50,7 @@ final class Schedules {
         }
     }
 
-    /** What the schedule asks for now; empty without one. */
+    /** Returns what is due now; empty without a schedule. */
     static Optional<Due> due(Backup backup, List<BackupRun> runs, Now now) {
         Backup.Spec spec = backup.getSpec();
         Due.Rules rules = new Due.Rules(spec.suspend(), spec.concurrencyPolicy(), spec.startingDeadlineSeconds());
@@ -65,7 +67,7 @@ final class Schedules {
                         now));
     }
 
-    /** A Backup that had no schedule until now has missed nothing. */
+    /** Returns the time from which due runs are counted. A Backup whose schedule was just added has missed none. */
     private static Instant told(Backup backup, Now now) {
         Backup.Status status = backup.getStatus();
         if (status != null && status.lastScheduleTime() != null) {
@@ -80,7 +82,10 @@ final class Schedules {
         return Instant.parse(backup.getMetadata().getCreationTimestamp());
     }
 
-    /** The latest time that is settled. None is before the Backup was made, which may be in the future by this operator's clock. */
+    /**
+     * Returns the latest scheduled time that has been handled. It never precedes the Backup's creation, which may be in
+     * the future on this operator's clock.
+     */
     static Optional<Instant> settled(Backup backup, Due due) {
         return Optional.of(due.last()).filter(last -> last.isAfter(created(backup)));
     }

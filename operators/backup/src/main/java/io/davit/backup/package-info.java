@@ -1,4 +1,4 @@
-/** Backs up and restores, as {@code Backup}s and {@code Restore}s say. */
+/** The controllers for {@code Backup}, {@code BackupRun}, {@code BackupLocation} and {@code Restore}. */
 @NullMarked
 package io.davit.backup;
 

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One HorizontalPodAutoscaler, with what was decided for it before. */
+/** Reconciles one HorizontalPodAutoscaler and holds its scaling history. */
 final class Autoscaler {
 
     private static final Logger LOG = LoggerFactory.getLogger(Autoscaler.class);
@@ -45,7 +45,7 @@ final class Autoscaler {
     private @Nullable Long generation;
     private boolean scaleFailed;
 
-    /** The autoscaler of the present look, as it was last read or written. */
+    /** The HPA being reconciled, as last read or written. */
     private HorizontalPodAutoscaler stored;
 
     private volatile HorizontalPodAutoscalerStatus written = new HorizontalPodAutoscalerStatus();
@@ -59,12 +59,12 @@ final class Autoscaler {
         this.past = Recording.of(autoscaler, around.cluster().now());
     }
 
-    /** Another one of the same name starts without a history. */
+    /** Returns whether this is the same object. A recreated HPA of the same name starts without history. */
     boolean isOf(HorizontalPodAutoscaler autoscaler) {
         return uid.equals(autoscaler.getMetadata().getUid());
     }
 
-    /** As it was told last. */
+    /** Returns the status that was last written. */
     HorizontalPodAutoscalerStatus status() {
         return written;
     }
@@ -78,7 +78,7 @@ final class Autoscaler {
                 || !Objects.equals(generation, autoscaler.getMetadata().getGeneration());
     }
 
-    /** Decides, scales and tells. */
+    /** Computes the desired replicas, scales the target, and updates the status. */
     void look(HorizontalPodAutoscaler autoscaler, Instant again) {
         next = again;
         stored = autoscaler;
@@ -128,8 +128,8 @@ final class Autoscaler {
     }
 
     /**
-     * Writes, before scaling, what the next process could not find out if this one died afterwards: when it scaled, to what size, and that it was
-     * the autoscaler that scaled to zero. Where scaling fails, the status of this look replaces it.
+     * Persists, before scaling, what could not be recovered after a crash: the scale time, the new size, and whether
+     * the HPA scaled to zero. If scaling fails, this reconciliation's final status replaces it.
      */
     private void announce(HorizontalPodAutoscaler autoscaler, DesiredReplicas decision, String now) {
         HorizontalPodAutoscalerBuilder announced = new HorizontalPodAutoscalerBuilder(autoscaler)
@@ -172,7 +172,7 @@ final class Autoscaler {
         return decision;
     }
 
-    /** The pods that it scales, and who else does. */
+    /** Finds the target's pods and the other HPAs that select them. */
     private final class OwnPods implements Target.Pods {
 
         @Override
@@ -226,7 +226,7 @@ final class Autoscaler {
         try {
             target.scale(api, replicas);
         } catch (KubernetesClientException e) {
-            // A write whose answer was lost is sent again, and then conflicts with itself.
+            // A write whose response was lost is retried, and then conflicts with itself.
             if (e.getCode() != 409
                     || Target.read(api, around.plurals(), autoscaler).replicas() != replicas) {
                 throw e;
@@ -242,7 +242,7 @@ final class Autoscaler {
         return String.valueOf(e.getMessage());
     }
 
-    /** What it remembers goes with the status, which changes whenever there is something new to remember. */
+    /** Writes the status together with the recorded history. The status changes whenever the history does. */
     private void write(HorizontalPodAutoscaler autoscaler, HorizontalPodAutoscalerStatusBuilder status) {
         written = status.build();
         if (written.equals(autoscaler.getStatus())) {
@@ -261,7 +261,7 @@ final class Autoscaler {
         return told;
     }
 
-    /** Does nothing where the autoscaler has changed or is gone: then it is looked at again. */
+    /** Writes the status. A conflict or deletion is ignored, because the HPA is then reconciled again. */
     static void writeStatus(ApiClient api, HorizontalPodAutoscaler told) {
         try {
             api.tell("PUT", statusPath(told), JSON, told);

@@ -17,7 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
 
-/** What is done for autoscalers in numbers, under kube-controller-manager's names. */
+/** The metrics of the HPA controller, named as in kube-controller-manager. */
 final class AutoscalerMeters implements AutoCloseable {
 
     private static final String NAME = "horizontal.pod.autoscaler.controller.";
@@ -35,7 +35,9 @@ final class AutoscalerMeters implements AutoCloseable {
     private final Gauge count;
     private final Map<Key, Desired> desired = new ConcurrentHashMap<>();
 
-    /** @param replicas what the gauge shows */
+    /**
+     * @param replicas the value of the gauge
+     */
     private record Desired(Gauge gauge, AtomicInteger replicas) {}
 
     AutoscalerMeters(Telemetry telemetry) {
@@ -47,7 +49,9 @@ final class AutoscalerMeters implements AutoCloseable {
                 .register(registry);
     }
 
-    /** @param status as it was told */
+    /**
+     * @param status the status that was written
+     */
     void reconciled(Key key, HorizontalPodAutoscalerStatus status, Duration time) {
         desired.computeIfAbsent(key, this::show)
                 .replicas()

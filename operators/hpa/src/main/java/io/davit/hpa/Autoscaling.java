@@ -21,9 +21,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks at each HorizontalPodAutoscaler every 15 seconds, and when its spec changes.
+ * The HorizontalPodAutoscaler controller. Reconciles each HPA every 15 seconds and whenever its spec changes.
  *
- * @see <a href="https://kubernetes.io/docs/tasks/run-application/horizontal-pod-autoscale/">Horizontal Pod Autoscaling</a>
+ * @see <a href="https://kubernetes.io/docs/tasks/run-application/horizontal-pod-autoscale/">Horizontal Pod
+ *     Autoscaling</a>
  */
 @RbacRule(
         apiGroups = "autoscaling",
@@ -51,14 +52,14 @@ public final class Autoscaling implements Controller {
     private final MetricsSource source;
     private final @Nullable Key canary;
 
-    /** For a cluster where nobody else looks after them. */
+    /** Creates a controller for a cluster that has no other HPA controller. */
     public Autoscaling(Settings settings) {
         this(settings, MetricsSource.APIS, null);
     }
 
     /**
-     * @param canary an autoscaler that shows whether another controller looks after all of them: then this one does nothing. Null where no other
-     *     can be
+     * @param canary the HPA used to detect another HPA controller, in which case this one stands by; null if there
+     *     cannot be another
      */
     public Autoscaling(Settings settings, MetricsSource source, @Nullable Key canary) {
         this.settings = settings;
@@ -84,8 +85,8 @@ public final class Autoscaling implements Controller {
         OwnershipCheck others = canary == null ? null : new OwnershipCheck(cluster, canary);
         Pause pause = new Pause(cluster);
         return key -> {
-            // asked for the canary's own key, too: that one comes back each period, and keeps the check going where
-            // there is no other autoscaler
+            // Also called for the canary's key, which is requeued every period and keeps the check running without
+            // other HPAs.
             boolean mine = others == null || others.isAlone();
             if (others != null && others.is(key)) {
                 return Next.after(PERIOD);

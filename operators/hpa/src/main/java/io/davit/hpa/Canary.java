@@ -16,10 +16,11 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * The HorizontalPodAutoscaler by which other autoscaling controllers are detected.
+ * A HorizontalPodAutoscaler used to detect other HPA controllers.
  *
- * <p>It is healthy whoever writes its status. Its target has zero replicas, so another controller reports {@code AbleToScale} and {@code ScalingDisabled}
- * without reading metrics. This controller reports {@code AbleToScale}, too, with a reason that no other one uses.
+ * <p>It is healthy no matter which controller writes its status. Its target has zero replicas, so another controller
+ * reports {@code AbleToScale} and {@code ScalingDisabled} without reading metrics. This controller also reports {@code
+ * AbleToScale}, with a reason that no other controller uses.
  */
 final class Canary {
 
@@ -34,7 +35,7 @@ final class Canary {
         return canary.getStatus() != null && !canary.getStatus().getConditions().isEmpty();
     }
 
-    /** Whether another controller has written its status since the last reset. */
+    /** Returns whether another controller has written the status since the last reset. */
     static boolean isOverwritten(HorizontalPodAutoscaler canary) {
         return hasConditions(canary)
                 && canary.getStatus().getConditions().stream().anyMatch(each -> !REASON.equals(each.getReason()));
@@ -46,7 +47,7 @@ final class Canary {
                 Objects.requireNonNullElse(reset, canary.getMetadata().getCreationTimestamp()));
     }
 
-    /** Replaces the status, and keeps the time in {@code lastScaleTime}: nothing is ever scaled here that would need it. */
+    /** Resets the status and stores the time in {@code lastScaleTime}, which the canary does not otherwise use. */
     static void reset(ApiClient api, HorizontalPodAutoscaler canary, Instant time) {
         String timestamp = time.truncatedTo(ChronoUnit.SECONDS).toString();
         Autoscaler.writeStatus(
@@ -66,7 +67,7 @@ final class Canary {
                         .build());
     }
 
-    /** Whether it is from a release whose canary named a Deployment that never existed. */
+    /** Returns whether the canary is from a release in which its target Deployment did not exist. */
     static boolean lacksTarget(HorizontalPodAutoscaler canary) {
         return new CrossVersionObjectReference(
                         "apps/v1", "Deployment", canary.getMetadata().getName() + SUFFIX)

@@ -14,20 +14,20 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * Tells whether another controller looks after HorizontalPodAutoscalers, such as that of kube-controller-manager.
+ * Detects another HPA controller, such as the one in kube-controller-manager.
  *
- * <p>It resets the status of one autoscaler, the {@link Canary}, and never reconciles it. Any other controller overwrites that status within 15
- * seconds. As long as none does, the other autoscalers are this controller's.
+ * <p>It resets the status of the {@link Canary} and never reconciles it. Any other controller overwrites that status
+ * within 15 seconds. As long as none does, this controller manages all other HPAs.
  */
 final class OwnershipCheck {
 
     private static final Logger LOG = LoggerFactory.getLogger(OwnershipCheck.class);
     private static final Kind<HorizontalPodAutoscaler> KIND = Kind.of(HorizontalPodAutoscaler.class);
 
-    /** Three times as long as a controller needs to find it. */
+    /** Three sync periods of another controller. */
     private static final Duration PATIENCE = Duration.ofSeconds(45);
 
-    /** How long its status stays before it is reset to see whether anybody still writes. */
+    /** How long to wait before resetting the status again to check whether the other controller is still running. */
     private static final Duration RETRY = Duration.ofMinutes(2);
 
     private static final Duration FRESH = Duration.ofSeconds(10);
@@ -38,15 +38,15 @@ final class OwnershipCheck {
     private volatile boolean alone;
     private String logged = "";
 
-    /** Who looks after autoscalers. */
+    /** The result of the check. */
     enum Finding {
-        /** Nobody else. */
+        /** No other controller is running. */
         ALONE,
-        /** Nobody so far; it is too early to tell. */
+        /** No other controller has been seen, but it is too early to be sure. */
         EARLY,
-        /** Somebody else. */
+        /** Another controller is running. */
         OTHER,
-        /** Somebody else did, some time ago. */
+        /** Another controller was running some time ago. */
         OUTDATED
     }
 
@@ -69,7 +69,7 @@ final class OwnershipCheck {
         return key.equals(autoscaler);
     }
 
-    /** Whether nobody else looks after autoscalers, as far as is known. */
+    /** Returns whether this is known to be the only HPA controller. */
     synchronized boolean isAlone() {
         Instant now = cluster.now();
         if (looked.plus(FRESH).isBefore(now)) {

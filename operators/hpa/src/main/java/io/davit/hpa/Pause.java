@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Leaves workloads alone whose autoscaler has an annotation that says so, and tells it in the condition {@code ScalingActive}. */
+/** Suspends scaling for an HPA with the pause annotation, and reports that in the {@code ScalingActive} condition. */
 public final class Pause {
 
     public static final String ANNOTATION = "hpa.davit.io/paused";
@@ -22,7 +22,7 @@ public final class Pause {
         this.cluster = cluster;
     }
 
-    /** Whatever is written there, if it is not {@code false}: who asks for a pause in other words gets one, too. */
+    /** Returns whether the HPA is paused. Any annotation value other than {@code false} pauses it. */
     public static boolean isWanted(HorizontalPodAutoscaler autoscaler) {
         Map<String, String> annotations = autoscaler.getMetadata().getAnnotations();
         return annotations != null

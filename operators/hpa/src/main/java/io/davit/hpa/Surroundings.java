@@ -8,10 +8,10 @@ import io.davit.operator.runtime.controller.Cluster;
 import io.davit.operator.runtime.watch.Watched;
 import io.fabric8.kubernetes.api.model.Pod;
 
-/** What all autoscalers of a cluster share. */
+/** The dependencies shared by all autoscalers of a cluster. */
 record Surroundings(
         Cluster cluster, Plurals plurals, Metrics metrics, MetricsSource source, Watched<Pod> pods, Claims claims) {
 
-    /** The index of pods by their labels, which other controllers have, too. */
+    /** The name of the pod label index, which is shared with other controllers. */
     static final String LABELS = "labels";
 }

@@ -1,4 +1,4 @@
-/** The controller of HorizontalPodAutoscalers. */
+/** The HorizontalPodAutoscaler controller. */
 @NullMarked
 package io.davit.hpa;
 

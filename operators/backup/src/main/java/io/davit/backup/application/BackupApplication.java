@@ -18,7 +18,7 @@ import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 
-/** Backs up a cluster, and restores what was lost. */
+/** The Spring Boot application of the backup operator. */
 @SpringBootApplication(proxyBeanMethods = false)
 @EnableConfigurationProperties({BackupProperties.class, DataMoverProperties.class})
 public class BackupApplication {

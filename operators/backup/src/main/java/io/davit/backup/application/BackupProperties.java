@@ -6,11 +6,13 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * How backups are made.
+ * Configuration properties of the backup operator.
  *
- * @param directory Where copies go that name no BackupLocation, and those of locations that are directories. Without it every Backup has to name a location elsewhere.
- * @param keyFile The 32 bytes that copies in the operator's own location are encrypted with. By default a key is made and kept in the Secret davit-backup-key of the operator's namespace.
- * @param maxConcurrentRuns How many runs go on at once. Each is restored into an API server in memory.
+ * @param directory Directory of the default backup location, and parent of all directory BackupLocations. If unset,
+ *     every Backup must reference a remote location.
+ * @param keyFile File with the 32-byte key that encrypts the default location. By default, a key is generated and
+ *     stored in the Secret davit-backup-key in the operator's namespace.
+ * @param maxConcurrentRuns Maximum number of concurrent runs. Each run is verified in an in-memory API server.
  */
 @ConfigurationProperties("davit.backup")
 public record BackupProperties(

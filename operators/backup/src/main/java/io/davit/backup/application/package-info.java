@@ -1,4 +1,4 @@
-/** The backup operator as an application, for any cluster. */
+/** The standalone backup operator, for any Kubernetes cluster. */
 @NullMarked
 package io.davit.backup.application;
 

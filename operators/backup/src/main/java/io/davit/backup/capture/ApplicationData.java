@@ -31,12 +31,12 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Copies the files of volumes, and what commands write. */
+/** Backs up the files of volumes and the output of commands. */
 final class ApplicationData {
 
     private static final Duration PATIENCE = Duration.ofMinutes(5);
 
-    /** What PostgreSQL, MySQL and MongoDB have in their directories. */
+    /** Marker files in the data directories of PostgreSQL, MySQL and MongoDB. */
     private static final String DATABASES =
             "PG_VERSION ibdata1 WiredTiger */PG_VERSION */ibdata1 */WiredTiger */*/PG_VERSION";
 
@@ -80,9 +80,9 @@ final class ApplicationData {
     }
 
     /**
-     * Returns warnings about files that the run does not have as they were.
+     * Backs up a volume and returns warnings about files that were not backed up exactly.
      *
-     * @param snapshots gets the one that was made, as soon as it is there; none if the run has the files
+     * @param snapshots receives the volume snapshot as soon as it exists; not called if the files are copied
      */
     List<String> copy(Volume volume, String home, RunWriter run, Consumer<String> snapshots) {
         String namespace = Objects.requireNonNullElse(volume.namespace(), home);
@@ -142,7 +142,7 @@ final class ApplicationData {
                 return archive(files, image, files.isRoot() ? user : PodUser.NOBODY, live, path, run);
             }
         }
-        // Without root, only their owner is sure to be able to read the files.
+        // Without root, only the files' owner is guaranteed to have read access.
         try (VolumeFiles files = new VolumeFiles(client, pods.start(wanted, user, PATIENCE))) {
             return archive(files, image, user, live, path, run);
         }
@@ -153,7 +153,7 @@ final class ApplicationData {
                 "PVC %s/%s has the access mode ReadWriteOncePod and is mounted by pod %s, so no other pod can read its files"
                         .formatted(
                                 path.namespace(), path.name(), pod.getMetadata().getName());
-        // The pod of another backup is gone soon, so that is retried.
+        // Another backup's pod terminates soon, so that case is retried.
         return Pods.isOwn(pod)
                 ? new BackupException("PodNotStarted", message)
                 : new BackupException(
@@ -172,7 +172,7 @@ final class ApplicationData {
         return new VolumeArchive(tar, image, user, files.archive(tar, archive -> add(archive, path, run)));
     }
 
-    /** Files of a database that changes them meanwhile do not fit together: nobody should rely on such a copy. */
+    /** Rejects the volume of a running database, because a copy of its files would be inconsistent. */
     private static void refuseDatabase(VolumeFiles files, DataPath path) throws IOException {
         Optional<String> found = files.find(DATABASES);
         if (found.isPresent()) {

@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import tools.jackson.databind.JsonNode;
 
-/** Copies objects, files of volumes and dumps. */
+/** Backs up API objects, volumes and the output of commands. */
 public final class Capture {
 
     private static final String SNAPSHOTS = "snapshots";
@@ -28,7 +28,9 @@ public final class Capture {
     private final ObjectsAtOnce objects;
     private final ApplicationData data;
 
-    /** @param api of the same cluster as the client */
+    /**
+     * @param api a client for the same cluster as {@code client}
+     */
     public Capture(KubernetesClient client, ApiClient api) {
         this(client, api, DataMover.DEFAULT);
     }
@@ -40,10 +42,10 @@ public final class Capture {
     }
 
     /**
-     * Copies what the Backup names into the run.
+     * Writes the Backup's sources to the run.
      *
-     * @param progress is told in words what is done now
-     * @throws BackupException when something cannot be copied: the run is not to be committed then
+     * @param progress receives a description of the current step
+     * @throws BackupException if a source cannot be backed up, in which case the run must not be committed
      */
     public Captured copy(Backup backup, RunWriter run, Consumer<String> progress) {
         String home = backup.getMetadata().getNamespace();
@@ -83,7 +85,7 @@ public final class Capture {
         }
     }
 
-    /** In a run, what a command has written stands under its name. */
+    /** Rejects duplicate command names, because a command's output is stored under its name. */
     private static void refuseSameNames(List<Source> sources, String home) {
         Set<String> names = new HashSet<>();
         for (Source source : sources) {
@@ -97,12 +99,12 @@ public final class Capture {
         }
     }
 
-    /** Deletes what a run has outside of its repository: snapshots of volumes. To be called when the run is deleted. */
+    /** Deletes the volume snapshots of a run, which are outside the repository. Call this when the run is deleted. */
     public static void release(ApiClient api, Run run) {
         release(api, run.facts(), home(run.id()));
     }
 
-    /** Returns warnings about files of volumes that the run does not have as they were. */
+    /** Returns warnings about volume files that were not backed up exactly. */
     public static List<String> fileWarnings(Run run) {
         return run.facts()
                 .path(FILE_WARNINGS)
@@ -111,12 +113,12 @@ public final class Capture {
                 .toList();
     }
 
-    /** The namespace of the Backup that a run is of. */
+    /** Returns the namespace of the run's Backup. */
     static String home(RunId run) {
         return run.series().replaceFirst("/.*", "");
     }
 
-    /** The contents of the snapshots that a run needs. */
+    /** Returns the names of the VolumeSnapshotContents that a run references. */
     static Set<String> snapshots(Run run) {
         Set<String> names = new HashSet<>();
         run.facts().path(SNAPSHOTS).forEach(name -> names.add(name.asString()));
@@ -124,10 +126,10 @@ public final class Capture {
     }
 
     /**
-     * The same for a copy that never becomes a run.
+     * Deletes the volume snapshots of a capture that will not be committed.
      *
      * @param home the namespace of the Backup
-     * @param cause gets what goes wrong with it
+     * @param cause receives cleanup failures as suppressed exceptions
      */
     public static void giveUp(ApiClient api, Captured captured, String home, RuntimeException cause) {
         try {
@@ -143,7 +145,7 @@ public final class Capture {
         }
     }
 
-    /** With the short form as one of the long ones. */
+    /** Returns all sources, including the {@code source} shorthand. */
     private static List<Source> sources(Backup.Spec spec) {
         List<Source> sources = new ArrayList<>(Objects.requireNonNullElse(spec.sources(), List.of()));
         if (spec.source() != null) {

@@ -10,24 +10,24 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What was copied.
+ * The result of a capture.
  *
- * @param revision of the cluster that all its objects are from; empty if they are from several
- * @param skew the distance between the oldest and the newest revision
- * @param objects how many there are
- * @param facts what a restore and a verification want to know of the run, such as how many objects each resource has
+ * @param revision the cluster revision at which all objects were read; empty if there were several
+ * @param skew the difference between the highest and the lowest revision
+ * @param objects the number of objects
+ * @param facts metadata for restore and verification, such as the object count per resource
  */
 public record Captured(Optional<String> revision, long skew, long objects, ObjectNode facts) {
 
-    /** Of application data alone. */
+    /** Returns the result of a capture that has only application data. */
     static Captured withoutObjects() {
         return new Captured(Optional.empty(), 0, 0, JsonNodeFactory.instance.objectNode());
     }
 
     /**
-     * @param revision that was asked for
-     * @param extensions resources of extension servers, whose revisions have nothing to do with the cluster's
-     * @param counts of the objects that were written, by resource
+     * @param revision the requested revision
+     * @param extensions the resources of extension API servers, whose revisions are unrelated to the cluster's
+     * @param counts the number of objects written, by resource
      */
     static Captured of(String revision, List<Listed> lists, Set<String> extensions, Map<String, Long> counts) {
         ObjectNode facts = JsonNodeFactory.instance.objectNode();

@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Compares the definitions of custom resources with what the server tells that it has, which may be some seconds behind. */
+/** Compares CRDs with API discovery, which can lag by a few seconds. */
 final class Definitions {
 
     private Definitions() {}
 
-    /** Whether discovery already had all kinds that were defined at the revision of the list. */
+    /** Returns whether discovery includes every CRD that existed at the list's revision. */
     static boolean areServed(Listed definitions, List<ServerResource> served) {
         Set<String> known = served.stream().map(ObjectPath::resource).collect(Collectors.toSet());
         Set<String> missing = new HashSet<>();

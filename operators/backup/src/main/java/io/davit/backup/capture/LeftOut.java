@@ -7,8 +7,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What the cluster makes anew by itself, so that a backup does not need it: Events, Leases, Nodes and what they report, the endpoints of
- * Services with a selector, requests for certificates, and the backup's own runs and restores. Whoever names such a resource gets it.
+ * The default exclusions: objects that a cluster regenerates. These are Events, Leases, Nodes and the objects they
+ * report, endpoints of Services with a selector, certificate signing requests, BackupRuns and Restores. A resource that
+ * is requested by name is still backed up.
  */
 final class LeftOut {
 
@@ -53,12 +54,12 @@ final class LeftOut {
         return RESOURCES.contains(resource);
     }
 
-    /** Whether all that the group has is measured at the moment when it is read. */
+    /** Returns whether the API group serves only live metrics. */
     static boolean isGroup(String group) {
         return group.equals("metrics.k8s.io") || group.endsWith(".metrics.k8s.io");
     }
 
-    /** The labels of what belongs to a backup; empty if everything does. */
+    /** Returns the label selector for the objects to back up; empty for all. */
     static String labels(String resource) {
         return LABELS.getOrDefault(resource, "");
     }

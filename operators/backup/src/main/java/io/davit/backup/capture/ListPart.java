@@ -9,12 +9,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One list to read.
+ * One list request.
  *
- * @param namespace null for all, and for what is in none
- * @param labels as a query has them; empty for all objects
- * @param name of the only object; null for all
- * @param whole whether the user asked for this very resource, so that nothing of it is left out
+ * @param namespace null for all namespaces and for cluster-scoped resources
+ * @param labels a label selector in query syntax; empty for all objects
+ * @param name the name of a single object; null for all
+ * @param whole whether the user requested this resource by name, which disables the default exclusions
  */
 record ListPart(
         ServerResource resource,
@@ -23,7 +23,9 @@ record ListPart(
         @Nullable String name,
         boolean whole) {
 
-    /** @param more of the query */
+    /**
+     * @param more additional query parameters
+     */
     String url(String more) {
         List<String> query = new ArrayList<>();
         if (!labels.isEmpty()) {
@@ -40,7 +42,6 @@ record ListPart(
         return URLEncoder.encode(text, StandardCharsets.UTF_8);
     }
 
-    /** As messages name it. */
     @Override
     public String toString() {
         return ObjectPath.resource(resource) + (namespace == null ? "" : " in " + namespace);

@@ -3,10 +3,10 @@ package io.davit.backup.capture;
 import io.davit.backup.content.ObjectPage;
 import io.davit.backup.content.SpooledList;
 
-/** A list that was read. */
+/** The result of a list request. */
 record Listed(ListPart part, SpooledList list) {
 
-    /** The revision that its objects are from. */
+    /** Returns the resource version of the list. */
     String revision() {
         return list.revision();
     }

@@ -27,10 +27,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Copies the objects of a cluster as they were at one moment.
+ * Backs up a cluster's objects at a single point in time.
  *
- * <p>All lists are spooled before anything is written: a slow repository cannot make the revision too old to be read, and
- * beginning again leaves nothing behind.
+ * <p>All lists are spooled before anything is written, so the revision cannot expire because the repository is slow,
+ * and a retry leaves nothing behind.
  */
 final class ObjectsAtOnce {
 
@@ -45,7 +45,9 @@ final class ObjectsAtOnce {
         this.api = api;
     }
 
-    /** @param definitions of all custom resources */
+    /**
+     * @param definitions the list of all CRDs
+     */
     private record Moment(
             String revision,
             List<Listed> lists,
@@ -88,10 +90,10 @@ final class ObjectsAtOnce {
         return captured;
     }
 
-    /** Empty if the revision became outdated; never on the last attempt. */
+    /** Reads all lists. Returns empty if the revision expired, except on the last attempt. */
     private Optional<Moment> read(
             Revisions revisions, List<Source> sources, String home, boolean last, Consumer<String> progress) {
-        // The revision comes first: whatever it has is known to discovery by then.
+        // Get the revision first, so that discovery includes everything that existed at that revision.
         String revision = revisions.present();
         Discovery discovery = Discovery.read(api);
         List<ServerResource> served = discovery.resources();
@@ -141,12 +143,12 @@ final class ObjectsAtOnce {
     }
 
     /**
-     * An empty copy would push out those that have something.
+     * Rejects an empty backup, which would cause useful backups to expire.
      *
-     * @param found the resources whose objects were copied
+     * @param found the resources whose objects were backed up
      */
     static void refuseEmpty(List<Source> sources, Set<String> found) {
-        // Their namespaces are copied whatever their labels are.
+        // The Namespace objects are backed up regardless of their labels.
         boolean selected = sources.stream().allMatch(source -> source.selector() != null && !source.cluster());
         if (found.isEmpty() || (selected && found.equals(Set.of(Selection.NAMESPACES)))) {
             throw new BackupException("Empty", "sources match no object, and an empty copy would count as a good one");
@@ -173,7 +175,7 @@ final class ObjectsAtOnce {
         }
     }
 
-    /** Resources whose objects are elsewhere, with revisions of their own. */
+    /** Returns the resources of extension API servers, which have their own revisions. */
     private Set<String> extensions(List<ServerResource> served) {
         try {
             Set<String> versions = new HashSet<>();
@@ -197,7 +199,9 @@ final class ObjectsAtOnce {
         }
     }
 
-    /** @return how many objects there are of each resource */
+    /**
+     * @return the object count per resource
+     */
     private static Map<String, Long> write(Moment moment, RunWriter run, Consumer<String> progress) {
         Map<String, Long> counts = new TreeMap<>();
         Set<String> written = new HashSet<>();

@@ -17,12 +17,13 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.Gatherers;
 
 /**
- * Reads many lists as they were at one revision of the cluster.
+ * Reads multiple lists at the same cluster revision.
  *
- * <p>Davit, and Kubernetes on one etcd, have one count of revisions for all kinds. A list that cannot be read at the revision of the others,
- * such as an extension server's, is read at its own.
+ * <p>In Davit, and in Kubernetes with a single etcd cluster, all resources share one revision counter. A list that
+ * cannot be read at the common revision, such as that of an extension API server, is read at its own.
  *
- * @see <a href="https://kubernetes.io/docs/reference/using-api/api-concepts/#semantics-for-get-and-list">resourceVersionMatch</a>
+ * @see <a
+ *     href="https://kubernetes.io/docs/reference/using-api/api-concepts/#semantics-for-get-and-list">resourceVersionMatch</a>
  */
 final class Revisions {
 
@@ -32,7 +33,10 @@ final class Revisions {
     private static final int TRIES = 5;
     private static final int GONE = 410;
 
-    /** What another try, with a new revision for all, may bring: no answer, too many requests, a kind or revision that is gone. */
+    /**
+     * Status codes worth a retry at a new revision: no response, resource not found, revision expired, too many
+     * requests.
+     */
     private static final Set<Integer> OUTDATED = Set.of(0, 404, GONE, 429);
 
     private final ApiClient api;
@@ -45,7 +49,7 @@ final class Revisions {
         this.spool = spool;
     }
 
-    /** A list cannot be read at the revision now, but perhaps at a newer one. */
+    /** Signals that a list cannot be read at this revision but may be readable at a newer one. */
     static final class Outdated extends RuntimeException {
 
         private static final long serialVersionUID = 1;
@@ -55,7 +59,7 @@ final class Revisions {
         }
     }
 
-    /** That of the cluster now. */
+    /** Returns the cluster's current revision. */
     String present() {
         return api.read("/api/v1/namespaces?limit=1", JSON, JsonNode.class)
                 .path("metadata")
@@ -63,13 +67,14 @@ final class Revisions {
                 .asText();
     }
 
-    /** The resources that {@link #read} has left out because they are unavailable. */
+    /** Returns the resources that {@link #read} skipped because they are unavailable. */
     List<MissingResource> missing() {
         return List.copyOf(missing.values());
     }
 
     /**
-     * @param strict whether an outdated revision is an {@link Outdated}; otherwise such lists are read at their own
+     * @param strict whether an expired revision throws {@link Outdated}; otherwise such lists are read at their own
+     *     revision
      */
     List<Listed> read(List<ListPart> parts, String revision, boolean strict) {
         return parts.stream()
@@ -81,7 +86,7 @@ final class Revisions {
     private Optional<Listed> read(ListPart part, String revision, boolean strict) {
         String resource = ObjectPath.resource(part.resource());
         if (missing.containsKey(resource)) {
-            // Each further namespace could take another timeout.
+            // Each further namespace could cost another timeout.
             return Optional.empty();
         }
         try {
@@ -97,7 +102,7 @@ final class Revisions {
         }
     }
 
-    /** The list at a revision of its own, which all its pages have; empty if its resource is unavailable. */
+    /** Reads all pages of a list at its own revision; empty if its resource is unavailable. */
     private Optional<Listed> own(ListPart part) {
         String resource = ObjectPath.resource(part.resource());
         for (int attempt = 1; ; attempt++) {

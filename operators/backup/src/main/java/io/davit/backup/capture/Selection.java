@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Says which lists have the objects of a source. */
+/** Translates a backup source into list requests. */
 final class Selection {
 
     static final String DEFINITIONS = "customresourcedefinitions.apiextensions.k8s.io";
@@ -54,7 +54,7 @@ final class Selection {
         return parts;
     }
 
-    /** Those whose objects a source has; none stands for the whole cluster. */
+    /** Returns the namespaces of a source; empty for the whole cluster. */
     static List<String> namespaces(Source source, String home) {
         if (source.cluster()) {
             return List.of();
@@ -62,7 +62,7 @@ final class Selection {
         return source.namespaces() == null || source.namespaces().isEmpty() ? List.of(home) : source.namespaces();
     }
 
-    /** The API groups of a source whose extension API server is unavailable, so that their resources are unknown. */
+    /** Returns the source's API groups that cannot be discovered because their extension API server is unavailable. */
     static List<MissingResource> undiscovered(Source source, Discovery discovery) {
         ResourceNames names = ResourceNames.of(source.resources(), source.excludedResources());
         List<MissingResource> missing = new ArrayList<>();
@@ -88,7 +88,7 @@ final class Selection {
         return ResourceNames.matches("*." + group, name);
     }
 
-    /** Rejects a misspelled resource. One of an API group that cannot be discovered may exist. */
+    /** Rejects unknown resources, except in API groups that cannot be discovered. */
     static void refuseUnknown(Source source, Discovery discovery) {
         List<String> unknown = ResourceNames.of(source.resources(), null).only().stream()
                 .filter(name -> discovery.resources().stream()

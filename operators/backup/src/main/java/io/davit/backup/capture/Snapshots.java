@@ -20,10 +20,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.StreamSupport;
 
 /**
- * Has the storage make snapshots of volumes.
+ * Takes CSI volume snapshots.
  *
- * <p>Only the snapshot's content stays in the API, and is retained, so that the snapshot survives its namespace. It is deleted when its run is
- * {@linkplain #release released}.
+ * <p>Only the VolumeSnapshotContent is kept, with the {@code Retain} policy, so that the snapshot survives the deletion
+ * of its namespace. It is deleted when its run is {@linkplain #release released}.
  */
 final class Snapshots {
 
@@ -41,7 +41,7 @@ final class Snapshots {
         this.api = api;
     }
 
-    /** The VolumeSnapshotClass for a claim; empty if its storage makes no snapshots. */
+    /** Returns the VolumeSnapshotClass for a PVC; empty if its driver has none. */
     Optional<String> classOf(PersistentVolumeClaim claim) {
         String name = claim.getSpec().getStorageClassName();
         StorageClass storage = name == null || name.isEmpty()
@@ -80,11 +80,12 @@ final class Snapshots {
     }
 
     /**
-     * Makes a snapshot.
+     * Takes a snapshot.
      *
-     * @param home the namespace of the Backup, whose runs alone may release it
-     * @param run which it is made for; it has to be {@linkplain UnsettledSnapshots#settle settled} when that is complete
-     * @return what is needed to restore the snapshot, and to release it
+     * @param home the namespace of the Backup; only runs of that namespace may release the snapshot
+     * @param run the run that owns the snapshot, which must be {@linkplain UnsettledSnapshots#settle settled} when the
+     *     run completes
+     * @return the record needed to restore and release the snapshot
      */
     ObjectNode take(PersistentVolumeClaim claim, String snapshotClass, String home, RunId run) {
         String namespace = claim.getMetadata().getNamespace();
@@ -124,7 +125,9 @@ final class Snapshots {
         object.withObject("/metadata/annotations").put(VolumeSnapshots.UNSETTLED, run.toString());
     }
 
-    /** @return the name of its content */
+    /**
+     * @return the name of the VolumeSnapshotContent
+     */
     private String awaitReady(ObjectPath snapshot) {
         long end = System.nanoTime() + PATIENCE.toNanos();
         while (true) {
@@ -149,7 +152,8 @@ final class Snapshots {
     }
 
     /**
-     * Has the storage delete the snapshot, unless it is of another namespace's Backup: anybody may have made the copy that names it.
+     * Deletes the snapshot, unless it belongs to a Backup in another namespace: the backup that references it is
+     * untrusted.
      *
      * @param home the namespace of the Backup
      */
@@ -171,7 +175,9 @@ final class Snapshots {
         toTheEnd(() -> api.tell("DELETE", path.url(), JSON, null));
     }
 
-    /** Sends a request for what may be gone already. An interrupted thread would cancel it, and leave the snapshot behind. */
+    /**
+     * Sends a request uninterruptibly and ignores a missing object. An interrupt would cancel it and leak the snapshot.
+     */
     private static void toTheEnd(Runnable request) {
         boolean interrupted = Thread.interrupted();
         try {

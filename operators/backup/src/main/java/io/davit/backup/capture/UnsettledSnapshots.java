@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
 /**
- * Snapshots of volumes whose run was not complete when they were made. An annotation on each tells the run: after a crash nothing else knows of
- * them.
+ * Tracks the volume snapshots of uncommitted runs. An annotation records the run, because nothing else references the
+ * snapshots after a crash.
  */
 public final class UnsettledSnapshots {
 
@@ -27,7 +27,9 @@ public final class UnsettledSnapshots {
 
     private UnsettledSnapshots() {}
 
-    /** @param run as the annotation names it */
+    /**
+     * @param run the value of the annotation
+     */
     private record Unsettled(ObjectPath path, String run, Instant made) {
 
         boolean isContent() {
@@ -36,9 +38,10 @@ public final class UnsettledSnapshots {
     }
 
     /**
-     * Keeps the snapshots that a run needs, and deletes the others that were made for it. Nobody may complete the run at the same time.
+     * Keeps the snapshots that a run references and deletes the others taken for it. The run must not be committed
+     * concurrently.
      *
-     * @param copy empty if the run is not complete
+     * @param copy empty if the run is not committed
      */
     public static void settle(ApiClient api, RunId id, Optional<Run> copy) {
         Set<String> needed = copy.map(Capture::snapshots).orElse(Set.of());
@@ -53,7 +56,7 @@ public final class UnsettledSnapshots {
         });
     }
 
-    /** Runs of a series that have such snapshots from before a time. */
+    /** Returns the runs of a series that have unsettled snapshots older than the given time. */
     public static Set<RunId> runs(ApiClient api, String series, Instant before) {
         return all(api).filter(each -> each.made().isBefore(before))
                 .map(Unsettled::run)
@@ -76,7 +79,7 @@ public final class UnsettledSnapshots {
                 .filter(each -> !each.run().isEmpty());
     }
 
-    /** None where the storage makes no snapshots. */
+    /** Returns an empty stream if the cluster does not support volume snapshots. */
     private static Stream<Unsettled> list(ApiClient api, ObjectPath kind) {
         try {
             JsonNode items =

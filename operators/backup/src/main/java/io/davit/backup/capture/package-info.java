@@ -1,4 +1,4 @@
-/** Copies what a Backup names into a run. */
+/** Writes the sources of a Backup to a run. */
 @NullMarked
 package io.davit.backup.capture;
 

@@ -3,10 +3,10 @@ package io.davit.backup.content;
 import java.util.Optional;
 
 /**
- * Where application data stands in a run, beside a description of how it is restored.
+ * The path of application data in a run, and of the descriptor that says how to restore it.
  *
  * @param kind {@code volumes} or {@code commands}
- * @param name of the claim or the command
+ * @param name the name of the PVC or the command
  */
 public record DataPath(String kind, String namespace, String name) {
 
@@ -16,7 +16,7 @@ public record DataPath(String kind, String namespace, String name) {
     private static final String DESCRIPTION = "how.json";
     private static final String CONTENT = "data";
 
-    /** Empty for what is no description. */
+    /** Parses the path of a descriptor; empty for any other path. */
     public static Optional<DataPath> parse(String path) {
         String[] parts = path.split("/", -1);
         boolean described = parts.length == 4
@@ -25,12 +25,12 @@ public record DataPath(String kind, String namespace, String name) {
         return described ? Optional.of(new DataPath(parts[0], parts[1], parts[2])) : Optional.empty();
     }
 
-    /** The path of the description: the source as its Backup had it. */
+    /** Returns the path of the descriptor, which holds the source as specified in the Backup. */
     public String description() {
         return this + "/" + DESCRIPTION;
     }
 
-    /** The path of the data: a tar archive of a volume, or what a command has written. */
+    /** Returns the path of the data: a tar archive of a volume, or the output of a command. */
     public String data() {
         return this + "/" + CONTENT;
     }

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
 
-/** Tells which fields of an object are not as in the backup: {@code spec.replicas (2, was 3)}. */
+/** Describes the fields in which an object differs from its backup, such as {@code spec.replicas (2, was 3)}. */
 public final class Differences {
 
     private static final int MOST = 5;
@@ -21,9 +21,9 @@ public final class Differences {
     }
 
     /**
-     * The first few.
+     * Returns the first few differences.
      *
-     * @param secret whether values are not to be told
+     * @param secret whether to omit the values
      */
     public static List<String> between(JsonNode backup, JsonNode present, boolean secret) {
         Differences differences = new Differences(secret, false);
@@ -32,8 +32,8 @@ public final class Differences {
     }
 
     /**
-     * The first few values of the backup that a newly created object has lost or changed. What its API server added, such as the defaults of a newer version, is
-     * not a difference.
+     * Returns the first few fields of the backup that are missing or changed in a recreated object. Fields that the API
+     * server added, such as newer defaults, are ignored.
      */
     public static List<String> lost(JsonNode backup, JsonNode created, boolean secret) {
         Differences differences = new Differences(secret, true);
@@ -63,7 +63,10 @@ public final class Differences {
         }
     }
 
-    /** Versions of Kubernetes differ in which of these they omit. */
+    /**
+     * Returns whether the value is equivalent to an absent field. Kubernetes versions differ in which of these they
+     * omit.
+     */
     private static boolean isUnset(JsonNode value) {
         return value.isMissingNode()
                 || value.isNull()

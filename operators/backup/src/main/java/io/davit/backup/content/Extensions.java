@@ -3,7 +3,10 @@ package io.davit.backup.content;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.Set;
 
-/** Tells custom resources and aggregated APIs from built-in resources. They can be unavailable while the API server is healthy. */
+/**
+ * Distinguishes custom resources and aggregated APIs, which can be unavailable while the API server is healthy, from
+ * built-in resources.
+ */
 public final class Extensions {
 
     private static final Set<String> BUILT_IN_GROUPS = Set.of(
@@ -35,8 +38,8 @@ public final class Extensions {
     }
 
     /**
-     * Whether a request failed in the way that an unavailable extension API server or conversion webhook causes. Kubernetes responds with 429 while it
-     * cannot fill the watch cache of a resource.
+     * Returns whether the failure indicates an unavailable extension API server or conversion webhook. Kubernetes
+     * responds with 429 while it cannot fill a resource's watch cache.
      */
     public static boolean isUnavailable(String resource, KubernetesClientException failure) {
         int code = failure.getCode();

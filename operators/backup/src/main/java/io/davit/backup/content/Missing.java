@@ -14,7 +14,7 @@ public final class Missing {
 
     private Missing() {}
 
-    /** Keeps the first cause of each resource. */
+    /** Records a missing resource, keeping only its first cause. */
     public static void record(ObjectNode facts, MissingResource missing) {
         String cause = missing.cause();
         facts.withObjectProperty(Run.MISSING)
@@ -23,7 +23,7 @@ public final class Missing {
                         facts.stringNode(cause.length() > MAX_CAUSE ? cause.substring(0, MAX_CAUSE) + "…" : cause));
     }
 
-    /** Empty for a complete run. */
+    /** Returns the missing resources; empty for a complete run. */
     public static List<MissingResource> of(Run run) {
         return of(run.facts());
     }
@@ -34,7 +34,7 @@ public final class Missing {
                 .toList();
     }
 
-    /** Such as {@code partial: missing *.example.com}. */
+    /** Returns a summary such as {@code partial: missing *.example.com}. */
     public static String summary(List<MissingResource> missing) {
         return missing.stream()
                 .map(MissingResource::resource)

@@ -11,7 +11,7 @@ import io.davit.copies.BackupException;
 import java.io.IOException;
 import java.util.List;
 
-/** Reads objects without a change to any of their values: numbers keep all their digits. */
+/** Reads and writes objects as JSON losslessly: numbers keep their full precision. */
 public final class ObjectJson {
 
     private static final ObjectMapper MAPPER = JsonMapper.builder(new JsonFactory())
@@ -19,7 +19,7 @@ public final class ObjectJson {
             .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
             .build();
 
-    /** What the server notes about each object. */
+    /** The metadata fields that the API server populates. */
     public static final List<String> BOOKKEEPING = List.of(
             "creationTimestamp",
             "deletionGracePeriodSeconds",
@@ -32,7 +32,7 @@ public final class ObjectJson {
 
     private ObjectJson() {}
 
-    /** A copy that any API server would take as a new object. */
+    /** Returns a copy without server-populated metadata, suitable for a create request. */
     public static ObjectNode withoutBookkeeping(ObjectNode object) {
         ObjectNode copy = object.deepCopy();
         if (copy.get("metadata") instanceof ObjectNode metadata) {
@@ -41,12 +41,14 @@ public final class ObjectJson {
         return copy;
     }
 
-    /** An empty one. */
+    /** Returns an empty object. */
     public static ObjectNode object() {
         return MAPPER.createObjectNode();
     }
 
-    /** @throws BackupException when it is no object */
+    /**
+     * @throws BackupException if the input is not a JSON object
+     */
     public static ObjectNode read(String name, byte[] json) {
         try {
             JsonNode read = MAPPER.readTree(json);
@@ -59,7 +61,7 @@ public final class ObjectJson {
         throw new BackupException("Unreadable", name + " is no object in JSON");
     }
 
-    /** Reads what {@link #write} has written. */
+    /** Parses the output of {@link #write}. */
     public static JsonNode readAny(String json) {
         try {
             return MAPPER.readTree(json);

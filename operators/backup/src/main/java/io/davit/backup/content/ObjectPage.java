@@ -12,7 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Cuts a page of a list, as the API server sends it, into the bytes of its objects. */
+/** Splits a page of a list response into the raw JSON of its objects. */
 public final class ObjectPage {
 
     private static final JsonFactory JSON = new JsonFactory();
@@ -20,17 +20,19 @@ public final class ObjectPage {
     private ObjectPage() {}
 
     /**
-     * What a page says of itself.
+     * The list metadata of a page.
      *
-     * @param revision of all that it has
-     * @param next the token of the next page; empty if it is the last one
+     * @param revision the resource version of the list
+     * @param next the continue token; empty on the last page
      */
     public record Head(String revision, String next) {}
 
-    /** Gets the objects one by one. */
+    /** Receives the objects one at a time. */
     public interface Visitor {
 
-        /** @param json as a request for the single object answers it, with its kind */
+        /**
+         * @param json the object as a GET request would return it, including its kind
+         */
         void visit(ObjectPath path, byte[] json);
     }
 

@@ -10,8 +10,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An object's place in a run: {@code objects/apps/v1/deployments/shop/web}. The core group is called {@code core} there, and what is in no
- * namespace has a part less.
+ * The path of an object in a run, such as {@code objects/apps/v1/deployments/shop/web}. The core group is written as
+ * {@code core}, and cluster-scoped objects have no namespace segment.
  *
  * @param group empty for the core group
  * @param plural such as {@code deployments}
@@ -23,19 +23,22 @@ public record ObjectPath(
         @Nullable String namespace,
         String name) {
 
-    /** All objects are below it. */
+    /** The prefix of all object paths. */
     public static final String ROOT = "objects/";
 
     private static final String CORE = "core";
 
-    /** Groups, versions, resources and namespaces. */
+    /** Matches a group, version, resource or namespace. */
     private static final Pattern PART = Pattern.compile("[a-z0-9][a-z0-9.-]*");
 
     public static ObjectPath of(ServerResource resource, @Nullable String namespace, String name) {
         return new ObjectPath(resource.group(), resource.version(), resource.plural(), namespace, name);
     }
 
-    /** Empty for what is no object. Anybody may have made the copy: what is given leads to no other place in the API. */
+    /**
+     * Parses an object path; empty for any other path. Backups are untrusted, so segments are validated to prevent path
+     * traversal in API URLs.
+     */
     public static Optional<ObjectPath> parse(String path) {
         String[] parts = path.split("/", -1);
         if (!path.startsWith(ROOT) || parts.length < 5 || parts.length > 6) {
@@ -60,12 +63,12 @@ public record ObjectPath(
                 + (namespace == null ? "" : namespace + "/") + name;
     }
 
-    /** As users write it: {@code deployments.apps}, {@code secrets}. */
+    /** Returns the group-qualified resource name, such as {@code deployments.apps} or {@code secrets}. */
     public String resource() {
         return resource(group, plural);
     }
 
-    /** As users write it: {@code deployments.apps}, {@code secrets}. */
+    /** Returns the group-qualified resource name, such as {@code deployments.apps} or {@code secrets}. */
     public static String resource(ServerResource resource) {
         return resource(resource.group(), resource.plural());
     }
@@ -74,12 +77,12 @@ public record ObjectPath(
         return group.isEmpty() ? plural : plural + "." + group;
     }
 
-    /** The same object in another namespace. */
+    /** Returns this path with another namespace. */
     public ObjectPath in(@Nullable String other) {
         return new ObjectPath(group, version, plural, other, name);
     }
 
-    /** The same object under another name. */
+    /** Returns this path with another name. */
     public ObjectPath named(String other) {
         return new ObjectPath(group, version, plural, namespace, other);
     }
@@ -88,23 +91,26 @@ public record ObjectPath(
         return group.isEmpty() ? version : group + "/" + version;
     }
 
-    /** Where the API server has all objects of this resource, in the same namespace. */
+    /** Returns the API path of the object's collection in its namespace. */
     public String listUrl() {
         return (group.isEmpty() ? "/api/" : "/apis/") + apiVersion()
                 + (namespace == null ? "" : "/namespaces/" + namespace) + "/" + plural;
     }
 
-    /** Where the API server has the object. */
+    /** Returns the API path of the object. */
     public String url() {
         return listUrl() + "/" + URLEncoder.encode(name, UTF_8).replace("+", "%20");
     }
 
-    /** Its place among plain files: {@code namespaces/shop/deployments.apps/web.yaml}, or {@code cluster/…} for what is in no namespace. */
+    /**
+     * Returns the path of the exported file: {@code namespaces/shop/deployments.apps/web.yaml}, or {@code cluster/…}
+     * for a cluster-scoped object.
+     */
     public String file() {
         return (namespace == null ? "cluster" : "namespaces/" + namespace) + "/" + resource() + "/" + name + ".yaml";
     }
 
-    /** As messages name it: {@code deployments.apps/shop/web}. */
+    /** Returns the form used in messages, such as {@code deployments.apps/shop/web}. */
     @Override
     public String toString() {
         return resource() + "/" + (namespace == null ? "" : namespace + "/") + name;

@@ -4,10 +4,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which resources a user has chosen, by names such as {@code deployments.apps}, {@code secrets} or {@code *.example.com}.
+ * Filters resources by names such as {@code deployments.apps}, {@code secrets} or {@code *.example.com}.
  *
- * @param only the chosen ones; all if there are none
- * @param not all but these
+ * @param only the included resources; empty for all
+ * @param not the excluded resources
  */
 public record ResourceNames(List<String> only, List<String> not) {
 
@@ -20,7 +20,7 @@ public record ResourceNames(List<String> only, List<String> not) {
         return (only.isEmpty() || isNamed(resource)) && not.stream().noneMatch(name -> matches(name, resource));
     }
 
-    /** Whether it is wanted by name, and not just as one of all. */
+    /** Returns whether the resource is explicitly included by name. */
     public boolean isNamed(String resource) {
         return only.stream().anyMatch(name -> matches(name, resource));
     }

@@ -7,15 +7,15 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How the archive of a volume was written. Backups of earlier releases do not have this record.
+ * Describes how a volume's archive was written. Absent in backups of earlier releases.
  *
- * @param image of the data mover
- * @param user who restores the files where root is not admitted; null if unknown
- * @param warnings about files that the archive does not have as they were
+ * @param image the data mover image
+ * @param user the user that restores the files if root is not allowed; null if unknown
+ * @param warnings warnings about files that were not archived exactly
  */
 public record VolumeArchive(Tar tar, String image, @Nullable PodUser user, List<String> warnings) {
 
-    /** Its field in the {@linkplain DataPath#description description} of the volume. */
+    /** The name of this record's field in the volume's {@linkplain DataPath#description descriptor}. */
     public static final String FIELD = "archive";
 
     public VolumeArchive {

@@ -3,7 +3,7 @@ package io.davit.backup.content;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where snapshots of volumes are in the API.
+ * API paths, labels and annotations of volume snapshots.
  *
  * @see <a href="https://kubernetes.io/docs/concepts/storage/volume-snapshots/">Volume snapshots</a>
  */
@@ -12,15 +12,18 @@ public final class VolumeSnapshots {
     public static final String GROUP = "snapshot.storage.k8s.io";
     public static final String API_VERSION = GROUP + "/v1";
 
-    /** Is on those that belong to a run, so that backups of objects leave them out. On contents its value is the Backup's namespace. */
+    /**
+     * Marks snapshots that belong to a run, which excludes them from object backups. On a VolumeSnapshotContent, the
+     * value is the Backup's namespace.
+     */
     public static final String LABEL = "davit.io/backup-snapshot";
 
-    /** An annotation with the run that a snapshot was made for, until that is complete. */
+    /** The annotation that names a snapshot's run until the run is committed. */
     public static final String UNSETTLED = "davit.io/incomplete-backup-run";
 
     private VolumeSnapshots() {}
 
-    /** Those of all namespaces. */
+    /** Returns the path of the VolumeSnapshots in all namespaces. */
     public static ObjectPath snapshots() {
         return path("volumesnapshots", null, "");
     }

@@ -1,4 +1,4 @@
-/** What a run has, and where it stands in it: objects, files of volumes, and what commands have written. */
+/** The contents and layout of a run: objects, volume data and command output. */
 @NullMarked
 package io.davit.backup.content;
 

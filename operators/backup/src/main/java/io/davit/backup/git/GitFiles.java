@@ -51,9 +51,10 @@ import org.eclipse.jgit.treewalk.TreeWalk;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the objects of a run as files, one for each, into a folder that has the Backup's namespace and name, and commits what has changed.
+ * Writes each object of a run as a file into a directory named after the Backup's namespace and name, and commits the
+ * changes.
  *
- * <p>Nothing is ever checked out: what others have committed, links included, stays data.
+ * <p>Nothing is ever checked out, so files and symbolic links that others committed never reach the file system.
  */
 public final class GitFiles implements RunWriter {
 
@@ -79,7 +80,7 @@ public final class GitFiles implements RunWriter {
         this.home = Files.createTempDirectory("davit-backup-git");
         try {
             this.git = Git.init().setBare(true).setDirectory(home.toFile()).call();
-            // Else it writes into the folder while that is deleted.
+            // A detached gc would write to the directory while it is being deleted.
             git.getRepository().getConfig().setBoolean("gc", null, "autoDetach", false);
             git.getRepository().getConfig().setInt("gc", null, "auto", 0);
         } catch (GitAPIException e) {
@@ -87,7 +88,7 @@ public final class GitFiles implements RunWriter {
         }
     }
 
-    /** Says whether the repository can be reached. */
+    /** Checks that the repository is reachable. */
     public static void check(BackupLocation.Git settings, @Nullable GitLogin login) {
         GitRemote.of(settings, login).exists();
     }
@@ -181,7 +182,7 @@ public final class GitFiles implements RunWriter {
         return new Run(id, started, clock.instant(), files.size(), bytes(), 0, facts, Optional.empty());
     }
 
-    /** What was there, but for the Backup's own folder, where only the files of missing resources stay. */
+    /** Returns the previous tree without the Backup's directory, except for the files of missing resources. */
     private DirCache tree(Repository repository, @Nullable RevCommit before, List<MissingResource> missing)
             throws IOException {
         DirCache index = DirCache.newInCore();
@@ -203,7 +204,7 @@ public final class GitFiles implements RunWriter {
         return index;
     }
 
-    /** The directory of a file is named after its resource. */
+    /** Returns whether the file belongs to a missing resource. Its directory is named after the resource. */
     private static boolean isOf(List<MissingResource> missing, String file) {
         String directory = file.substring(0, file.lastIndexOf('/'));
         String resource = directory.substring(directory.lastIndexOf('/') + 1);

@@ -13,7 +13,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The BackupLocations that are Git repositories: their files are the copy, and there is only the newest. */
+/** Handles BackupLocations that are Git repositories. The files represent only the latest run. */
 public final class GitLocations {
 
     private final Locations locations;
@@ -28,12 +28,12 @@ public final class GitLocations {
         return of(backup).isPresent();
     }
 
-    /** Begins to write files, if the Backup's location is a Git repository. */
+    /** Starts an export if the Backup's location is a Git repository. */
     public Optional<RunWriter> begin(Backup backup, RunId id) {
         return of(backup).map(location -> GitFiles.begin(git(location), login(location), id, clock));
     }
 
-    /** Tries whether files can be written there. */
+    /** Checks that the location is usable. */
     public void check(BackupLocation location) {
         GitFiles.check(git(location), login(location));
     }

@@ -1,6 +1,6 @@
 package io.davit.backup.git;
 
-/** Who writes into a Git repository. With a token as password, any name will do for most servers. */
+/** Credentials for a Git repository. If the password is a token, most servers accept any user name. */
 public record GitLogin(String username, String password) {
 
     @Override

@@ -21,15 +21,18 @@ import org.eclipse.jgit.transport.UsernamePasswordCredentialsProvider;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A branch of a Git repository somewhere else.
+ * A branch of a remote Git repository.
  *
- * @param login null if everybody may write
+ * @param login null for anonymous access
  */
 record GitRemote(String url, String branch, @Nullable UsernamePasswordCredentialsProvider login) {
 
     private static final int SECONDS = Math.toIntExact(Duration.ofMinutes(2).toSeconds());
 
-    /** Anybody may write a BackupLocation: it must not lead to files or programs of the operator. */
+    /**
+     * Validates the settings. A BackupLocation is untrusted, so its URL must not give access to the operator's files or
+     * programs.
+     */
     static GitRemote of(BackupLocation.Git settings, @Nullable GitLogin login) {
         URI uri;
         try {
@@ -54,14 +57,14 @@ record GitRemote(String url, String branch, @Nullable UsernamePasswordCredential
         return "refs/heads/" + branch;
     }
 
-    /** Whether the branch is there. Also tells whether the repository can be reached at all. */
+    /** Returns whether the branch exists, and fails if the repository is unreachable. */
     boolean exists() {
         return call(() -> with(Git.lsRemoteRepository().setRemote(url).setHeads(true))
                 .callAsMap()
                 .containsKey(ref()));
     }
 
-    /** Gets the newest commit of the branch. */
+    /** Fetches the latest commit of the branch. */
     ObjectId fetch(Repository into) {
         call(() -> with(new Git(into)
                         .fetch()

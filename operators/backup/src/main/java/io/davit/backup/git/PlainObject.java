@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** An object as somebody would have written it: without what the cluster adds, and changes all the time. */
+/** Reduces an object to a manifest by removing the volatile fields that the cluster adds. */
 final class PlainObject {
 
     private static final List<String> ANNOTATIONS = List.of(
@@ -18,7 +18,7 @@ final class PlainObject {
 
     private PlainObject() {}
 
-    /** Empty for Secrets, and for what controllers make of other objects. */
+    /** Returns the manifest; empty for Secrets and for objects that controllers derive from other objects. */
     static Optional<ObjectNode> of(ObjectPath path, ObjectNode object) {
         boolean made = object.path("metadata")
                 .path("ownerReferences")

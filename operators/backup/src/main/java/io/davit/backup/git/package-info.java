@@ -1,4 +1,4 @@
-/** Objects as plain YAML files in a Git repository. */
+/** Exports objects to a Git repository as plain YAML files. */
 @NullMarked
 package io.davit.backup.git;
 

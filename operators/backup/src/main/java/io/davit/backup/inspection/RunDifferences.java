@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Compares two runs, entry by entry: both are sorted by path, so little of them is in memory at a time. */
+/** Compares two runs entry by entry. Both are sorted by path, so the comparison streams. */
 public final class RunDifferences {
 
     private final RunReader before;
@@ -26,8 +26,8 @@ public final class RunDifferences {
     }
 
     /**
-     * Tells a line for each object and each content that was added, removed or changed, beginning with {@code +}, {@code -} or {@code ~}.
-     * Values of Secrets are left out.
+     * Emits a line starting with {@code +}, {@code -} or {@code ~} for each added, removed or changed entry. Values of
+     * Secrets are omitted.
      */
     public static void between(RunReader before, RunReader after, Consumer<String> lines) {
         new RunDifferences(before, after, lines).compare();
@@ -85,7 +85,7 @@ public final class RunDifferences {
         name(entry.path()).ifPresent(name -> lines.accept(sign + name + detail));
     }
 
-    /** Empty for descriptions that stand beside a content. */
+    /** Returns the display name of an entry; empty for the descriptor of application data. */
     private static Optional<String> name(String path) {
         return ObjectPath.parse(path)
                 .map(ObjectPath::toString)

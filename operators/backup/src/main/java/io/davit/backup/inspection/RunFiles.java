@@ -17,16 +17,17 @@ import java.util.Iterator;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Writes what a run has as plain files, which nobody but their owner may read: Secrets are among them. */
+/** Exports a run as plain files. Only their owner can read them, because they include Secrets. */
 public final class RunFiles {
 
     private RunFiles() {}
 
     /**
-     * Writes {@code namespaces/shop/deployments.apps/web.yaml} and the like, without what a server notes about each object, and application data as they are.
+     * Writes objects as files such as {@code namespaces/shop/deployments.apps/web.yaml}, without server-populated
+     * metadata, and application data unchanged.
      *
-     * @param directory is made, and must not exist
-     * @return how many files there are
+     * @param directory the directory to create, which must not exist
+     * @return the number of files
      */
     public static long write(RunReader run, Path directory) throws IOException {
         try {
@@ -57,7 +58,7 @@ public final class RunFiles {
         return written;
     }
 
-    /** Users choose the names of application data. */
+    /** Resolves a path and prevents traversal, because users choose the names of application data. */
     private static Path inside(Path directory, String path) {
         Path file = directory.resolve(path).normalize();
         if (!file.startsWith(directory.normalize())) {

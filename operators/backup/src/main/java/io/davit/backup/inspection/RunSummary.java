@@ -8,12 +8,14 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Counts what a run has. */
+/** Counts the contents of a run. */
 public final class RunSummary {
 
     private RunSummary() {}
 
-    /** How many objects of each resource, such as {@code deployments.apps}, and how many volumes and outputs of commands. */
+    /**
+     * Returns the object count per resource, such as {@code deployments.apps}, and the number of volumes and commands.
+     */
     public static Map<String, Long> of(RunReader run) {
         Map<String, Long> counts = new TreeMap<>();
         try (Stream<Entry> entries = run.entries()) {

@@ -1,4 +1,4 @@
-/** Looks into runs without a cluster. */
+/** Inspects runs without a cluster. */
 @NullMarked
 package io.davit.backup.inspection;
 

@@ -16,10 +16,10 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the spec of a Restore says of an object.
+ * Applies the filters, namespace mapping and conflict policies of a Restore to objects.
  *
- * @param namespaces all if there are none
- * @param statusOf resources whose status is restored
+ * @param namespaces empty for all
+ * @param statusOf the resources whose status is restored
  */
 record Choice(
         Set<String> namespaces,
@@ -37,7 +37,7 @@ record Choice(
             "persistentvolumes",
             "persistentvolumeclaims",
             "customresourcedefinitions.apiextensions.k8s.io",
-            // Without them pods lose their tokens, and the restore may lose its own rights.
+            // Deleting these would invalidate pods' tokens and could revoke the restore's own permissions.
             "serviceaccounts",
             "roles.rbac.authorization.k8s.io",
             "rolebindings.rbac.authorization.k8s.io",
@@ -56,9 +56,10 @@ record Choice(
     }
 
     /**
-     * Whether an object is restored for its own sake, as far as its name tells.
+     * Returns whether the object's path matches the filters.
      *
-     * <p>Backups and the like are left out where namespaces are named: the policies would ask for the operator's rights, not the user's.
+     * <p>Backups and similar resources are excluded if namespaces are specified, because the admission policies would
+     * check the operator's permissions instead of the user's.
      */
     boolean wants(ObjectPath object) {
         return names.contain(object.resource())
@@ -68,9 +69,9 @@ record Choice(
     }
 
     /**
-     * Whether application data are restored. With a selector it is the data of claims that have its labels.
+     * Returns whether application data is restored. With a selector, only the data of matching PVCs is.
      *
-     * @param objects all that are restored, by their names in messages
+     * @param objects the display names of all objects being restored
      */
     boolean wants(DataPath data, Set<String> objects) {
         String claim = "persistentvolumeclaims/" + data.namespace() + "/" + data.name();
@@ -88,14 +89,14 @@ record Choice(
         return selector == null || Selectors.match(selector, labels);
     }
 
-    /** The namespace of an object, or the name of a Namespace; empty for other cluster-scoped objects. */
+    /** Returns the namespace of an object, or the name of a Namespace; empty for other cluster-scoped objects. */
     static String namespaceOf(ObjectPath object) {
         return object.resource().equals(NAMESPACES)
                 ? object.name()
                 : Objects.requireNonNullElse(object.namespace(), "");
     }
 
-    /** Where an object is restored to. */
+    /** Returns the path that an object is restored to. */
     ObjectPath target(ObjectPath object) {
         return object.resource().equals(NAMESPACES)
                 ? object.named(mapped(object.name()))
@@ -107,7 +108,7 @@ record Choice(
     }
 
     /**
-     * Data that are in use are overwritten only where the user names them.
+     * Returns the policy for application data. Data in use is overwritten only if a policy names it explicitly.
      *
      * @param kind {@code volumes} or {@code commands}
      */
@@ -116,7 +117,7 @@ record Choice(
     }
 
     /**
-     * What would take more with it than itself is changed instead of deleted.
+     * Returns the policy for a resource. Objects whose deletion would cascade are updated instead of recreated.
      *
      * @param resource such as {@code deployments.apps}
      */

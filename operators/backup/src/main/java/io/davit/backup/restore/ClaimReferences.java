@@ -7,7 +7,7 @@ final class ClaimReferences {
 
     private ClaimReferences() {}
 
-    /** Whether the object is a pod, or has a pod template at any depth, that mounts the PVC. */
+    /** Returns whether the object is a pod, or contains a pod template at any depth, that mounts the PVC. */
     static boolean mounts(JsonNode object, String claim) {
         for (JsonNode volume : object.findValues("persistentVolumeClaim")) {
             if (volume.path("claimName").asText().equals(claim)) {

@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
-/** Reads and writes objects of any kind in the cluster that is restored into. */
+/** Reads and writes objects of any kind in the target cluster. */
 final class ClusterObjects {
 
     static final int NOT_FOUND = 404;
@@ -42,7 +42,7 @@ final class ClusterObjects {
         discover();
     }
 
-    /** Looks which resources there are now. */
+    /** Refreshes API discovery. */
     void discover() {
         Map<String, ServerResource> found = new HashMap<>();
         Discovery.read(api).resources().forEach(each -> found.put(ObjectPath.resource(each), each));
@@ -54,7 +54,7 @@ final class ClusterObjects {
         return served.containsKey(resource);
     }
 
-    /** The object's place in a version that the cluster has: that of the run if it can be. */
+    /** Returns the object's path in a served API version, preferring the version in the backup. */
     ObjectPath served(ObjectPath object) {
         ServerResource resource = served.get(object.resource());
         if (resource == null || resource.version().equals(object.version()) || hasVersion(object.apiVersion())) {
@@ -74,7 +74,7 @@ final class ClusterObjects {
         });
     }
 
-    /** Visits the objects of this one's resource in its namespace. */
+    /** Visits all objects with the same resource and namespace as the given path. */
     void list(ObjectPath any, Spool spool, ObjectPage.Visitor visitor) {
         ServerResource resource = served.get(any.resource());
         if (resource != null) {
@@ -96,7 +96,7 @@ final class ClusterObjects {
         }
     }
 
-    /** As {@link #get}, but once a resource is unavailable, it fails without a request until the next {@link #discover}. */
+    /** Like {@link #get}, but once a resource is unavailable, fails fast until the next {@link #discover}. */
     Optional<ObjectNode> getIfAvailable(ObjectPath object) {
         KubernetesClientException known = unavailable.get(object.resource());
         if (known != null) {
@@ -120,7 +120,7 @@ final class ClusterObjects {
                 .findFirst();
     }
 
-    /** Whether the very object that a reference means is known to exist. */
+    /** Returns whether the referenced owner is known to exist with the same UID. */
     boolean isOwner(JsonNode reference, ObjectPath dependent) {
         Optional<ObjectPath> owner = resource(
                         reference.path("apiVersion").asText(),
@@ -152,7 +152,7 @@ final class ClusterObjects {
                 ObjectNode.class);
     }
 
-    /** Throws what the cluster has against the object, but for another one of its name. */
+    /** Creates the object as a dry run, and throws any rejection except a name conflict. */
     void tryToCreate(ObjectPath object, ObjectNode body) {
         ObjectPath place = served(object);
         body.put("apiVersion", place.apiVersion());
@@ -178,7 +178,7 @@ final class ClusterObjects {
         return api.send("PATCH", url, MERGE, patch, ObjectNode.class);
     }
 
-    /** Deletes the object, whose dependents stay for the next one of its name, and waits until it is gone. */
+    /** Deletes the object, orphaning its dependents for its replacement, and waits for the deletion. */
     void delete(ObjectPath object, String uid) {
         delete(object, uid, "Orphan");
     }
@@ -199,7 +199,7 @@ final class ClusterObjects {
         }
     }
 
-    /** Returns when there is no object of this uid any more. */
+    /** Waits until the object with this UID no longer exists. */
     void awaitGone(ObjectPath object, String uid) {
         for (int i = 0; i < 600; i++) {
             Optional<ObjectNode> present = get(object);
@@ -212,14 +212,14 @@ final class ClusterObjects {
                 "StillDeleting", object + " is being deleted and does not go: see its finalizers, then restore again");
     }
 
-    /** Waits until a CRD is served, for half a minute at most. */
+    /** Waits up to 30 seconds for a CRD to be established. */
     void awaitEstablished(ObjectPath definition) {
         for (int i = 0; i < POLLS && !isEstablished(definition); i++) {
             pause(i < 10 ? 20 : 100);
         }
     }
 
-    /** One that does not exist could not be restored, so there is nothing to wait for. */
+    /** Also returns true for a missing CRD: it could not be restored, so there is nothing to wait for. */
     private boolean isEstablished(ObjectPath definition) {
         return get(definition)
                 .map(present -> present.path("status")

@@ -9,7 +9,7 @@ final class ClusterOwned {
 
     private ClusterOwned() {}
 
-    /** Why a restore skips the object; empty if it does not. */
+    /** Returns the reason to skip the object, if any. */
     static Optional<String> why(ObjectPath path, JsonNode copy) {
         if (path.resource().equals("pods") && isMirrorPod(copy)) {
             return Optional.of("it is a mirror pod, which the kubelet creates from a static manifest");

@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** The objects of a run, as they are sent to the cluster and compared with what is there. */
+/** Prepares the objects of a run for writing to the cluster and for comparison with live objects. */
 final class Contents {
 
     private static final int NAMED = 5;
@@ -29,15 +29,16 @@ final class Contents {
         this.mapping = new NamespaceMapping(choice.mapping());
     }
 
-    /** As it was when it was copied. */
+    /** Returns the object as it was backed up. */
     ObjectNode read(Entry entry) {
         return ObjectJson.read(entry.path(), run.read(entry));
     }
 
     /**
-     * Without what the cluster sets itself, in its new namespace. The addresses of a Service are there still: they may be free.
+     * Returns the object in its target namespace, without server-populated fields. A Service keeps its addresses, which
+     * may still be free.
      *
-     * @param warnings receives what ties a mapped object to the original
+     * @param warnings receives warnings about references from a mapped object to the original
      */
     ObjectNode wanted(Planned planned, Consumer<String> warnings) {
         ObjectNode object = read(planned.entry());
@@ -66,7 +67,10 @@ final class Contents {
                 : "%s and %d more".formatted(String.join(", ", names.subList(0, NAMED)), names.size() - NAMED);
     }
 
-    /** The fields that differ between the copy and an object that is there. Owners, and the PVC of a PV, are not compared. */
+    /**
+     * Returns the fields that differ between the backup and a live object. Owner references and a PV's claimRef are
+     * ignored.
+     */
     List<String> differences(ObjectPath from, JsonNode copy, JsonNode present) {
         ObjectNode one = copy.deepCopy();
         ObjectNode other = present.deepCopy();

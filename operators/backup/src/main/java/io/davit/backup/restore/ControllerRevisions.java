@@ -14,7 +14,7 @@ final class ControllerRevisions {
 
     private ControllerRevisions() {}
 
-    /** The request body for an object of any kind. */
+    /** Returns the request body for an object of any kind. */
     static ObjectNode encoded(ObjectNode object) {
         if (!object.path("kind").asText().equals("ControllerRevision")
                 || !object.path("apiVersion").asText().startsWith("apps/")

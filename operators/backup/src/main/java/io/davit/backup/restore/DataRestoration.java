@@ -47,10 +47,11 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Restores the files of volumes, and runs the commands that read what others have written.
+ * Restores the files of volumes and runs restore commands.
  *
- * <p>What is in use is not overwritten unless the policy says so: files go into claims that the restore has made, and commands read in pods that
- * have started since. Files are never written while a pod mounts the volume, and no workload is restored onto a volume whose files are missing.
+ * <p>Data in use is overwritten only if the policy says so: by default, files are written only to PVCs that the restore
+ * created, and commands run only in pods started since. Files are never written while a pod mounts the volume, and no
+ * workload is restored onto a volume whose files are missing.
  */
 final class DataRestoration {
 
@@ -88,7 +89,7 @@ final class DataRestoration {
     }
 
     /**
-     * Returns why an object must not be written: a pod could then start on a volume that does not have its files.
+     * Returns the reason an object must not be written yet: its pods could start on a volume whose files are missing.
      *
      * @param content reads the object from the run
      */
@@ -143,7 +144,7 @@ final class DataRestoration {
         }
     }
 
-    /** The data that an interrupted attempt has restored. Applications may have changed it since. */
+    /** Returns the data that an interrupted attempt already restored. Applications may have changed it since. */
     private static Set<String> restoredBefore(Restore restore) {
         Restore.Status before = restore.getStatus();
         return before == null || before.changes() == null
@@ -233,7 +234,10 @@ final class DataRestoration {
                 });
     }
 
-    /** Whether it was made for the files of this very run. After a failure of another one its pods may have written since. */
+    /**
+     * Returns whether the PVC was created for the files of this run. If another run failed to fill it, pods may have
+     * written to it since.
+     */
     private boolean awaitsFiles(PersistentVolumeClaim claim) {
         Map<String, String> annotations = claim.getMetadata().getAnnotations();
         return annotations != null && run.run().id().name().equals(annotations.get(OwnFields.AWAITS_FILES));
@@ -252,7 +256,7 @@ final class DataRestoration {
         markRestored(namespace, path.name());
     }
 
-    /** Returns warnings about files that are not as they were. */
+    /** Writes the files and returns warnings about those that were not restored exactly. */
     private List<String> writeFiles(DataPath path, PersistentVolumeClaim claim, boolean replace) throws IOException {
         String namespace = claim.getMetadata().getNamespace();
         JsonNode how = how(path, JsonNode.class);
@@ -263,7 +267,7 @@ final class DataRestoration {
         String image = pods.mover().imageFor(requested, archive.image());
         Entry data = entry(path.data());
         if (replace) {
-            // A damaged backup must be noticed while the files are still there.
+            // Detect a corrupt backup before the existing files are deleted.
             try (InputStream check = run.open(data)) {
                 check.transferTo(OutputStream.nullOutputStream());
             }
@@ -289,7 +293,7 @@ final class DataRestoration {
             try (InputStream content = run.open(data)) {
                 warnings.addAll(files.extract(tar, content));
             }
-            // Nothing keeps a controller or a user from creating a pod in the meantime.
+            // A controller or a user may have created a pod in the meantime.
             requireUnused(claim, PATIENCE);
         }
         markRestored(namespace, path.name());
@@ -315,7 +319,7 @@ final class DataRestoration {
         });
     }
 
-    /** Anybody may have made the copy: what it says of a snapshot holds only if the cluster says the same. */
+    /** Checks the snapshot record against the cluster, because backups are untrusted. */
     private void requireOwn(JsonNode record, DataPath path) throws IOException {
         ObjectPath content = VolumeSnapshots.content(record.path("content").asText());
         JsonNode known;
@@ -340,9 +344,9 @@ final class DataRestoration {
     }
 
     /**
-     * Makes the storage's snapshot known again.
+     * Recreates the VolumeSnapshot and VolumeSnapshotContent for an existing storage snapshot.
      *
-     * @param name that the claim waits for
+     * @param name the VolumeSnapshot name that the PVC references
      */
     private void makeSnapshot(JsonNode record, String namespace, String name) {
         ObjectPath snapshot = VolumeSnapshots.snapshot(namespace, name);
@@ -385,7 +389,7 @@ final class DataRestoration {
         }
     }
 
-    /** Whether a volume's data are a snapshot of its storage. */
+    /** Returns whether the volume was backed up as a snapshot. */
     boolean isSnapshot(DataPath path) {
         return how(path, JsonNode.class).has("snapshot");
     }

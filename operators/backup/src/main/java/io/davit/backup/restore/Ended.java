@@ -3,7 +3,7 @@ package io.davit.backup.restore;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Set;
 
-/** Tells objects whose life was over: restored, they would begin it again. */
+/** Identifies finished and terminating objects, which would run again if they were restored. */
 final class Ended {
 
     private static final Set<String> PHASES = Set.of("Succeeded", "Failed");
@@ -12,7 +12,7 @@ final class Ended {
 
     private Ended() {}
 
-    /** Why the object is left out; empty if it is restored. */
+    /** Returns the reason to skip the object; empty if it is restored. */
     static String why(String resource, JsonNode copy) {
         if (!copy.path("metadata").path("deletionTimestamp").isMissingNode()) {
             return "it was being deleted";
@@ -37,7 +37,7 @@ final class Ended {
                 }
                 yield "";
             }
-            // Also if it was still running: it has probably ended since.
+            // Even if it was still running, it has probably finished since.
             case "restores.davit.io", "backupruns.davit.io", "etcdrestores.davit.io", "etcdsnapshots.davit.io" ->
                 "it runs once, and would run again";
             case "pipelineruns.tekton.dev", "taskruns.tekton.dev" -> ifSet(copy, "completionTime");

@@ -30,7 +30,7 @@ final class ForeignSchedules implements RunReader {
         this.run = run;
     }
 
-    /** Returns the run itself if it has no schedules, or is known to be of this cluster. */
+    /** Wraps the run, unless it has no schedules or is known to come from this cluster. */
     static RunReader suspended(RunReader run, ApiClient api) {
         try (Stream<Entry> entries = run.entries()) {
             return entries.anyMatch(ForeignSchedules::isSchedule) && !isOfThisCluster(run, api)
@@ -39,7 +39,10 @@ final class ForeignSchedules implements RunReader {
         }
     }
 
-    /** For a run that records no cluster, any namespace that still has its UID is proof. */
+    /**
+     * Returns whether the run comes from this cluster. If it records no cluster, a namespace with an unchanged UID is
+     * proof.
+     */
     private static boolean isOfThisCluster(RunReader run, ApiClient api) {
         try (Stream<Entry> entries = run.entries()) {
             return run.run()

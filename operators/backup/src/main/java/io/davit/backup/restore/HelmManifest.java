@@ -73,7 +73,7 @@ record HelmManifest(
         return result.toString();
     }
 
-    /** Whether the object is certain to be in a mapped namespace. A merge key could hide its namespace. */
+    /** Returns whether the object is certain to be in a mapped namespace. A YAML merge key could hide its namespace. */
     private boolean moves(Node object, Node metadata) {
         Optional<Boolean> namespaced = resources
                 .apply(text(object, "apiVersion"), text(object, "kind"))
@@ -101,7 +101,7 @@ record HelmManifest(
         return field(parent, name).orElse(null) instanceof ScalarNode scalar ? scalar.getValue() : "";
     }
 
-    /** Of duplicate keys, the last one counts. */
+    /** Returns a field's value. If the key is duplicated, the last one wins. */
     private static Optional<Node> field(Node parent, String name) {
         List<NodeTuple> fields = parent instanceof MappingNode map ? map.getValue() : List.of();
         return fields.reversed().stream()

@@ -20,14 +20,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 
-/** Restores single objects as they were planned. */
+/** Restores individual objects according to the plan. */
 final class ObjectWriter {
 
     private static final Set<Integer> TRANSIENT = Set.of(0, 429, 500, 502, 503, 504);
     private static final int TRIES = 3;
     private static final String SERVICES = "services";
 
-    /** Parts of specs that cannot be changed, and that a copy has lost or has from another cluster. */
+    /** Immutable spec fields that were stripped from the backup or are specific to the source cluster. */
     private static final Map<String, List<String>> IMMUTABLE = Map.of(
             "pods", List.of("nodeName", "affinity", "topologySpreadConstraints", "ephemeralContainers"),
             "persistentvolumeclaims", List.of("volumeName", "dataSource", "dataSourceRef"),
@@ -60,17 +60,20 @@ final class ObjectWriter {
         this.tally = tally;
     }
 
-    /** A Service needs another node port, and must not get one that a later Service has in the backup. */
+    /**
+     * Signals that a Service needs another node port. It is retried later, so that it cannot take a port that another
+     * Service has in the backup.
+     */
     static final class NodePortTaken extends RuntimeException {
         private static final long serialVersionUID = 1;
     }
 
     /**
-     * What became of an object.
+     * The outcome for one object.
      *
-     * @param uid that it has now; empty if it was not restored
-     * @param owners that it has now
-     * @param again whether it may be restored a little later
+     * @param uid the object's current UID; empty if it was not restored
+     * @param owners its current owner references
+     * @param again whether a retry may succeed
      */
     record Result(Planned planned, Done done, String detail, String uid, JsonNode owners, boolean again) {
 
@@ -85,8 +88,8 @@ final class ObjectWriter {
     }
 
     /**
-     * @param reassign whether a new Service may get other node ports
-     * @throws NodePortTaken if it needs them and may not
+     * @param reassign whether a new Service may be assigned different node ports
+     * @throws NodePortTaken if it needs different ports and {@code reassign} is false
      */
     Result restore(Planned planned, boolean reassign) {
         try {
@@ -154,11 +157,11 @@ final class ObjectWriter {
         return new Result(planned, done, planned.detail(), present.uid(), present.owners(), false);
     }
 
-    /** Deletes nothing before it is known that the cluster takes the old object. */
+    /** Recreates an object. Nothing is deleted until a dry run shows that the cluster accepts the backed-up object. */
     private Result recreate(Planned planned) {
         ObjectNode body = newObject(planned);
         if (planned.to().resource().equals(SERVICES)) {
-            // The object that is there has its addresses.
+            // The existing object still holds these addresses.
             OwnFields.removeAddresses(body.withObject("/spec"));
         }
         cluster.tryToCreate(planned.to(), body);
@@ -181,7 +184,7 @@ final class ObjectWriter {
         return contents.wanted(planned, warning -> tally.warn(planned.to(), warning));
     }
 
-    /** Sends a Service again without the addresses that are taken, or outside this cluster's ranges. */
+    /** Sends the request, and retries a Service without the addresses that are already allocated or out of range. */
     private static ObjectNode send(
             Planned planned, ObjectNode body, boolean reassign, UnaryOperator<ObjectNode> request) {
         if (!planned.to().resource().equals(SERVICES)) {
@@ -232,8 +235,9 @@ final class ObjectWriter {
     }
 
     /**
-     * A controller made it, such as the account of a new namespace, or an answer was lost. Whatever the policy, it becomes as it was: nobody
-     * else's object is at stake, since the restore itself has brought it about.
+     * Handles an object that appeared after planning, because a controller created it (such as a new namespace's
+     * service account) or a response was lost. It is overwritten regardless of the policy, since the restore itself
+     * caused its creation.
      */
     private Result madeMeanwhile(Planned planned, ObjectNode present) {
         List<String> differences = contents.differences(planned.from(), contents.read(planned.entry()), present);
@@ -271,7 +275,7 @@ final class ObjectWriter {
         }
     }
 
-    /** Leaves an object what the cluster gave it. */
+    /** Preserves the values that the cluster assigned to the live object. */
     static void keep(ObjectPath path, ObjectNode present, ObjectNode body) {
         ObjectNode metadata = body.withObject("/metadata");
         JsonNode old = present.path("metadata");
@@ -291,7 +295,7 @@ final class ObjectWriter {
             spec.remove("claimRef");
         }
         if (path.resource().equals(SERVICES)) {
-            // They are immutable, and what is not named stays.
+            // Cluster IPs are immutable, and are preserved if omitted.
             OwnFields.removeClusterIps(spec);
             spec.remove("healthCheckNodePort");
         }
@@ -322,18 +326,18 @@ final class ObjectWriter {
         try {
             cluster.merge(planned.to(), "/status", status);
         } catch (KubernetesClientException e) {
-            // Without that subresource the status has come with the object.
+            // Without a status subresource, the status was written with the object.
             if (e.getCode() != ClusterObjects.NOT_FOUND) {
                 throw e;
             }
         }
     }
 
-    /** Once all objects are there: sets the owners that were not known before, and gives fields back to who managed them. */
+    /** Runs after all objects exist: sets the remaining owner references and restores managed fields. */
     Optional<Result> finish(Result result) {
         Planned planned = result.planned();
         if (result.done() == Done.Skipped) {
-            // Somebody may have detached it from its owners.
+            // It may have been orphaned deliberately.
             return Optional.empty();
         }
         try {
@@ -348,7 +352,7 @@ final class ObjectWriter {
             return Optional.empty();
         } catch (KubernetesClientException e) {
             if (e.getCode() == ClusterObjects.NOT_FOUND) {
-                // Its own controller has replaced it since.
+                // Its controller has replaced it since.
                 return Optional.empty();
             }
             return Optional.of(Result.without(planned, Done.Failed, "its owners: " + e.getMessage(), false));
@@ -368,7 +372,10 @@ final class ObjectWriter {
         }
     }
 
-    /** Otherwise the next server-side apply of its author would be in conflict with this restore. */
+    /**
+     * Restores managed fields, so that the original manager's next server-side apply does not conflict with the
+     * restore.
+     */
     private void restoreManagers(Planned planned) {
         ArrayNode managers = ObjectJson.object().arrayNode();
         for (JsonNode manager : contents.read(planned.entry()).path("metadata").path("managedFields")) {
@@ -384,7 +391,7 @@ final class ObjectWriter {
             try {
                 cluster.merge(planned.to(), "", patch);
             } catch (KubernetesClientException e) {
-                // The object is restored all the same: its author has to force one apply.
+                // The object is still restored; its manager has to force one apply.
             }
         }
     }

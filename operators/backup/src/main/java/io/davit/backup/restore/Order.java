@@ -7,16 +7,20 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * In which order resources are restored: each after those that it needs.
+ * Defines the restore order, in which resources follow their dependencies.
  *
- * <p>Pods come before the ReplicaSets, and these before the Deployments, that adopt them; what refuses or changes requests comes last.
+ * <p>Pods precede the ReplicaSets that adopt them, which precede Deployments. Resources that reject or mutate requests
+ * come last.
  */
 final class Order {
 
     static final int DEFINITIONS = 0;
     static final int NAMESPACES = 1;
 
-    /** All that pods need is there after this step, but for the files of their volumes. Here are the built-in kinds that no other step names. */
+    /**
+     * The last step before pods, which includes all built-in resources that no other step lists. Afterwards, pods lack
+     * only their volume data.
+     */
     static final int BEFORE_PODS = 12;
 
     private static final List<Set<String>> STEPS = List.of(
@@ -51,7 +55,7 @@ final class Order {
                     "replicationcontrollers",
                     "jobs.batch",
                     "cronjobs.batch"),
-            // Here are custom resources.
+            // Custom resources.
             Set.of(),
             Set.of("horizontalpodautoscalers.autoscaling"),
             Set.of(

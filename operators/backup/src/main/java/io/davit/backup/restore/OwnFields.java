@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Fields that the cluster sets itself, so that a restored object has other ones: uid, versions, times and managers of all objects, their
- * status, and for some kinds the addresses, ports, nodes, volumes and tokens that they were given.
+ * Removes the fields that the cluster populates: UID, resource version, timestamps, managed fields and status, and for
+ * some kinds the assigned addresses, ports, nodes, volumes and tokens.
  */
 final class OwnFields {
 
-    /** Is on a claim until its files are restored, so that a restore that was cut off knows. */
+    /** Marks a PVC until its files are restored, so that an interrupted restore can resume. */
     static final String AWAITS_FILES = "davit.io/awaits-files";
 
     static final String STATUS = "status";
@@ -37,7 +37,7 @@ final class OwnFields {
 
     private OwnFields() {}
 
-    /** Removes those that every object has. Owners are restored by themselves. */
+    /** Removes the fields common to all objects. Owner references are restored separately. */
     static void removeCommon(ObjectNode object) {
         if (object.path(METADATA) instanceof ObjectNode metadata) {
             metadata.remove(ObjectJson.BOOKKEEPING);
@@ -49,7 +49,7 @@ final class OwnFields {
         }
     }
 
-    /** Removes those that only this kind has. */
+    /** Removes the fields specific to the resource. */
     static void removeSpecial(String resource, ObjectNode object) {
         ObjectNode spec = object.path(SPEC) instanceof ObjectNode found ? found : object.objectNode();
         switch (resource) {
@@ -86,7 +86,7 @@ final class OwnFields {
                 }
             }
             default -> {
-                // nothing but the common ones
+                // no resource-specific fields
             }
         }
     }
@@ -121,7 +121,7 @@ final class OwnFields {
         }
     }
 
-    /** Removes the addresses and ports that a Service was given. */
+    /** Removes the addresses and ports assigned to a Service. */
     static void removeAddresses(ObjectNode spec) {
         removeClusterIps(spec);
         spec.remove("healthCheckNodePort");

@@ -12,10 +12,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiPredicate;
 
 /**
- * Leads references to owners to the objects that were restored in their place.
+ * Maps owner references to the UIDs of the restored owners.
  *
- * <p>An owner that is not restored would have its dependents deleted, since nobody has its uid: such a reference is left out, unless that
- * very object is still there.
+ * <p>A reference to an owner that is not restored is dropped, unless the original owner still exists. Otherwise the
+ * garbage collector would delete the dependent.
  */
 final class Owners {
 
@@ -24,20 +24,22 @@ final class Owners {
     private final BiPredicate<JsonNode, ObjectPath> isThere;
 
     /**
-     * @param inRun the uids of all objects that are restored
-     * @param isThere whether the cluster still has this very owner of an object
+     * @param inRun the UIDs of all objects being restored
+     * @param isThere tests whether an object's original owner still exists in the cluster
      */
     Owners(Set<String> inRun, BiPredicate<JsonNode, ObjectPath> isThere) {
         this.inRun = inRun;
         this.isThere = isThere;
     }
 
-    /** @param now the uid of the object that stands for the one that had the other */
+    /**
+     * @param now the UID of the restored object
+     */
     void put(String before, String now) {
         restored.put(before, now);
     }
 
-    /** The references that can be restored now. */
+    /** Returns the owner references that can be restored now. */
     ArrayNode references(JsonNode owners, ObjectPath dependent) {
         ArrayNode mapped = ObjectJson.object().arrayNode();
         for (JsonNode owner : owners) {
@@ -53,7 +55,7 @@ final class Owners {
         return mapped;
     }
 
-    /** Those that an object has, with the restored ones that it lacks. */
+    /** Merges the restored owner references into the existing ones. */
     static ArrayNode together(JsonNode present, ArrayNode restored) {
         ArrayNode all = ObjectJson.object().arrayNode();
         Set<String> uids = new HashSet<>();
@@ -69,7 +71,7 @@ final class Owners {
         return all;
     }
 
-    /** Replaces the uids of owners in a text: managed fields have them in their keys. */
+    /** Replaces owner UIDs in a string. Managed fields contain them in their keys. */
     String mapped(String text, JsonNode owners) {
         String mapped = text;
         for (JsonNode owner : owners) {

@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 
-/** Looks at everything, in the run and in the cluster, and says what is to be done. */
+/** Compares a run with the cluster and plans an action for each object. */
 final class Plan {
 
     private static final int AT_ONCE = 8;
@@ -43,7 +43,9 @@ final class Plan {
         this.contents = contents;
     }
 
-    /** @param needed whether it is restored since others need it, and only if it is missing */
+    /**
+     * @param needed whether the object is only a dependency of others, and so is restored only if missing
+     */
     private record Wanted(Entry entry, ObjectPath from, boolean needed) {}
 
     List<Planned> all(RunReader run) {
@@ -62,7 +64,7 @@ final class Plan {
         Set<String> needed = new HashSet<>();
         for (Planned each : planned) {
             if (choice.namespaces().isEmpty()) {
-                // Whoever may restore a namespace may not define kinds for all others.
+                // Permission to restore a namespace must not allow creating CRDs, which affect all namespaces.
                 needed.add(DEFINITIONS + "/" + each.from().resource());
             }
             if (each.from().namespace() != null) {
@@ -76,14 +78,14 @@ final class Plan {
         return planned;
     }
 
-    /** A namespace or definition without the labels that were asked for is restored only for others. */
+    /** Treats a Namespace or CRD that does not match the selector as only a dependency. */
     private Wanted byLabels(Wanted foundation) {
         return foundation.needed() || choice.selector() == null || choice.wantsLabels(contents.read(foundation.entry()))
                 ? foundation
                 : new Wanted(foundation.entry(), foundation.from(), true);
     }
 
-    /** One list of the cluster for all objects of a resource in a namespace. */
+    /** Plans the objects with one list request per resource and namespace. */
     private List<Planned> look(List<Wanted> wanted) {
         Collection<List<Wanted>> groups = wanted.stream()
                 .collect(Collectors.groupingBy(
@@ -126,7 +128,7 @@ final class Plan {
         return planned;
     }
 
-    /** Compares an object with the cluster whose resource was unavailable before. */
+    /** Plans an object whose resource was unavailable earlier. */
     Planned decide(Planned undecided) {
         return decide(
                 new Wanted(undecided.entry(), undecided.from(), false),
@@ -162,7 +164,7 @@ final class Plan {
         List<String> differences = new ArrayList<>();
         if (staying != null) {
             differences.addAll(contents.differences(from, copy, staying));
-            // No conflict under Fail: an interrupted restore may have had to change them.
+            // Not a conflict under Fail: an interrupted restore may have had to change the addresses.
             if (from.resource().equals("services") && policy != ConflictPolicy.Fail) {
                 differences.addAll(ServiceAddresses.changedPorts(copy, staying));
             }

@@ -6,14 +6,14 @@ import io.davit.repository.index.Entry;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An object of the run, and what is to become of it.
+ * The planned action for one object of a run.
  *
- * @param from its place in the run
- * @param to where it is restored to
- * @param uid that it had
- * @param owners as the run has them
- * @param detail fields that differ, or why it is left out
- * @param present the object that is there; null if there is none. One that is to be created all the same is being deleted
+ * @param from the object's path in the run
+ * @param to the path it is restored to
+ * @param uid its UID in the backup
+ * @param owners its owner references in the backup
+ * @param detail the fields that differ, or the reason it is skipped
+ * @param present the live object, or null; if the action is still to create, the live object is terminating
  */
 record Planned(
         Entry entry,
@@ -29,13 +29,13 @@ record Planned(
         CREATE,
         UPDATE,
         RECREATE,
-        /** It is there, and equal. */
+        /** The object exists and matches the backup. */
         KEEP,
-        /** It is there, differs, and stays so. */
+        /** The object exists and differs, and is left unchanged. */
         SKIP,
-        /** It is there and differs, which must not be. */
+        /** The object exists and differs, which fails the restore. */
         REFUSE,
-        /** It is not restored, whether it is there or not. */
+        /** The object is never restored, whether or not it exists. */
         LEAVE_OUT,
         /** Its resource is unavailable, so it is compared with the cluster later. */
         UNDECIDED
@@ -45,11 +45,11 @@ record Planned(
         return new Planned(entry, from, to, uid, owners, other, why, present);
     }
 
-    /** Whether it is restored into another namespace. */
+    /** Returns whether the object is restored into another namespace. */
     boolean isMapped() {
         return !from.equals(to);
     }
 
-    /** What is there under the object's name. */
+    /** The live object of the same name. */
     record Present(String uid, JsonNode owners) {}
 }

@@ -24,10 +24,10 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Restores what a run has into a cluster.
+ * Restores a run into a cluster.
  *
- * <p>Objects are created and replaced, not applied: a server-side apply would leave what was added since the backup, such as the one wrong key
- * of a ConfigMap that somebody restores it for.
+ * <p>Objects are created or replaced rather than applied, because server-side apply would keep fields added since the
+ * backup, such as the bad ConfigMap key that prompted the restore.
  */
 public final class Restoration {
 
@@ -35,7 +35,9 @@ public final class Restoration {
     private final ApiClient api;
     private final DataMover mover;
 
-    /** @param api of the same cluster as the client */
+    /**
+     * @param api a client for the same cluster as {@code client}
+     */
     public Restoration(KubernetesClient client, ApiClient api) {
         this(client, api, DataMover.DEFAULT);
     }
@@ -47,10 +49,10 @@ public final class Restoration {
     }
 
     /**
-     * Restores what the Restore names. It goes on where an earlier call was cut off: what is there and equal is done already.
+     * Performs the restore. It resumes an interrupted one, because objects that already match the backup are skipped.
      *
-     * @param progress is told now and then how far it is; the last of these belongs into the Restore's status before it is restored again
-     * @throws BackupException when nothing can be restored, or nothing may be changed
+     * @param progress receives periodic updates; the last one must be stored in the Restore's status before a retry
+     * @throws BackupException if nothing can be restored, or nothing may be changed
      */
     public Restore.Status restore(Restore restore, RunReader run, Consumer<Restore.Status> progress) {
         boolean dryRun = restore.getSpec().dryRun();
@@ -102,7 +104,7 @@ public final class Restoration {
         return tally.end(dryRun);
     }
 
-    /** The command line's Restore is not a resource of the cluster, and has no UID. */
+    /** A Restore from the command line does not exist in the cluster and has no UID. */
     private Pods pods(Restore restore, String uid) {
         var metadata = restore.getMetadata();
         Pods.Requester requester = metadata.getUid() == null
@@ -111,7 +113,7 @@ public final class Restoration {
         return new Pods(client, uid, requester, mover);
     }
 
-    /** All that is no object. */
+    /** Returns the entries that are not API objects. */
     private static Map<String, Entry> data(RunReader run) {
         try (var entries = run.entries()) {
             return entries.filter(entry -> !entry.path().startsWith(ObjectPath.ROOT))
@@ -130,7 +132,7 @@ public final class Restoration {
                 .toList();
     }
 
-    /** Nothing can be restored into a namespace that is being deleted. */
+    /** Waits for terminating namespaces to be deleted, because nothing can be created in them. */
     private static boolean awaitLeavingNamespaces(List<Planned> planned, ClusterObjects cluster, Tally tally) {
         boolean waited = false;
         for (Planned each : planned) {

@@ -74,7 +74,7 @@ final class ServiceAddresses {
         return changes;
     }
 
-    /** Describes the cluster IP and the IP families, if they are not those of the backup. */
+    /** Describes the cluster IP and IP families if they differ from the backup. */
     static List<String> changedIps(JsonNode backup, JsonNode service) {
         List<String> changes = new ArrayList<>();
         changed(CLUSTER_IP, backup.path("spec"), service.path("spec")).ifPresent(changes::add);

@@ -18,12 +18,15 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 
-/** Restores planned objects in their order, many of a step at a time. */
+/** Restores the planned objects step by step, concurrently within each step. */
 final class Steps {
 
     private static final int AT_ONCE = 16;
 
-    /** What is refused by a webhook or an extension server that is being restored itself may be taken some seconds later, in milliseconds. */
+    /**
+     * Retry delays in milliseconds, for objects rejected by a webhook or extension API server that is itself being
+     * restored.
+     */
     private static final List<Integer> LATER = List.of(500, 1_000, 2_000, 4_000, 8_000);
 
     private final List<Planned> planned;
@@ -33,10 +36,12 @@ final class Steps {
 
     private final boolean dryRun;
 
-    /** Returns why an object must not be written. */
+    /** Returns the reason an object must not be written, if any. */
     private final Function<Planned, Optional<String>> obstacles;
 
-    /** Kinds, and groups as {@code *.example.com}, that the cluster has as soon as others are restored. */
+    /**
+     * Resources, and groups written as {@code *.example.com}, that become available once other objects are restored.
+     */
     private final Set<String> coming = new HashSet<>();
 
     private final Set<String> newNamespaces = new HashSet<>();
@@ -63,13 +68,15 @@ final class Steps {
                 case "apiservices.apiregistration.k8s.io" ->
                     coming.add(each.to().name().replaceFirst("^[^.]+", "*"));
                 default -> {
-                    // brings no kinds
+                    // defines no resources
                 }
             }
         }
     }
 
-    /** @param files restores those of volumes, before anything uses them */
+    /**
+     * @param files restores volume files, before any workload uses them
+     */
     void all(Runnable files) {
         Map<Integer, List<Planned>> steps = planned.stream()
                 .collect(Collectors.groupingBy(
@@ -87,7 +94,7 @@ final class Steps {
                 case Order.NAMESPACES -> addNamespaces();
                 case Order.BEFORE_PODS -> files.run();
                 default -> {
-                    // nothing depends on it in a special way
+                    // needs no follow-up
                 }
             }
         });
@@ -97,7 +104,9 @@ final class Steps {
         }
     }
 
-    /** @return those that may be restored later */
+    /**
+     * @return the objects to retry later
+     */
     private List<Planned> restore(List<Planned> objects, boolean later) {
         List<Planned> postponed = new ArrayList<>();
         Queue<Planned> reassigned = new ConcurrentLinkedQueue<>();
@@ -170,7 +179,7 @@ final class Steps {
         cluster.discover();
     }
 
-    /** Makes the namespaces that objects are restored into and that the run does not have. */
+    /** Creates the target namespaces that are not in the run. */
     private void addNamespaces() {
         Set<String> all = planned.stream()
                 .map(each -> each.to().namespace())

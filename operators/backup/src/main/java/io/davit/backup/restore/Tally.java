@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
-/** Counts what was done, and tells it once in a while. */
+/** Counts the outcomes of a restore and reports progress periodically. */
 final class Tally {
 
     private static final int MOST = 100;
@@ -31,18 +31,18 @@ final class Tally {
     private String progress = "";
     private long told = System.nanoTime();
 
-    /** What became of an object, the most important first. */
+    /** The outcome for an object, in descending order of importance. */
     enum Done {
         Failed,
-        /** Application data. */
+        /** Application data was restored. */
         Restored,
         Recreated,
         Updated,
         Skipped,
-        /** It is never restored. The status lists it as skipped. */
+        /** The object is never restored. The status lists it as skipped. */
         Omitted,
         Created,
-        /** It was there and equal, which nobody has to be told. */
+        /** The object already matched the backup. The status does not list it. */
         Kept
     }
 
@@ -75,7 +75,7 @@ final class Tally {
         add(object, done, detail);
     }
 
-    /** Counts one of the total. */
+    /** Counts an object that is part of the total. */
     synchronized void add(ObjectPath object, Done done, String detail) {
         objects.merge(done, 1L, Long::sum);
         add(object.toString(), done, detail);
@@ -138,7 +138,10 @@ final class Tally {
                 .withWarnings(List.copyOf(warnings));
     }
 
-    /** An object that already was as in the backup counts as restored; one that is never restored does not count. */
+    /**
+     * Returns the final status. An object that already matched the backup counts as restored; one that is never
+     * restored is not counted.
+     */
     synchronized Restore.Status end(boolean dryRun) {
         List<String> parts = new ArrayList<>();
         long restored = sum(objects, Done.Created, Done.Updated, Done.Recreated, Done.Kept);

@@ -46,7 +46,9 @@ public final class TrialRestore {
     private String resource = "";
     private @Nullable ObjectPath installedCrd;
 
-    /** @param api of a server that nothing else uses */
+    /**
+     * @param api a client for a dedicated API server
+     */
     public TrialRestore(ApiClient api, RunReader run) {
         this.run = run;
         this.stored = new ClusterObjects(api, false);
@@ -83,7 +85,7 @@ public final class TrialRestore {
         }
     }
 
-    /** Sorted by path, so the objects of a resource are adjacent. */
+    /** Returns the objects sorted by path, so that those of a resource are adjacent. */
     private Stream<Item> items() {
         return run.entries()
                 .flatMap(entry -> ObjectPath.parse(entry.path()).map(path -> new Item(entry, path)).stream());
@@ -128,7 +130,7 @@ public final class TrialRestore {
         }
         Item crd = crds.get(next);
         if (crd != null) {
-            // A failure is reported when the CRD itself has its turn.
+            // A failure is reported when the CRD itself is verified.
             check(stored, crd);
             stored.awaitEstablished(crd.path());
             installedCrd = crd.path();
@@ -147,7 +149,7 @@ public final class TrialRestore {
                 normalized(item.resource(), ObjectJson.read(item.entry().path(), run.read(item.entry())));
         ObjectPath path = item.path();
         if (ClusterOwned.isDefaultServiceCidr(path)) {
-            // This server has one of that name, with immutable ranges of its own.
+            // This server already has a ServiceCIDR of that name, with different immutable ranges.
             path = path.named("source");
             wanted.withObject("/metadata").put("name", path.name());
         }
@@ -178,7 +180,7 @@ public final class TrialRestore {
                         .formatted(item.resource(), item.path().apiVersion());
     }
 
-    /** A new server has some objects of its own, such as the default roles. */
+    /** Creates or replaces the object, because a new server already has some, such as the default roles. */
     private static ObjectNode write(ClusterObjects server, ObjectPath path, ObjectNode wanted) {
         try {
             return server.create(path, wanted);
@@ -192,7 +194,7 @@ public final class TrialRestore {
         }
     }
 
-    /** Removes what a cluster sets itself, and what depends on the network of the source cluster. */
+    /** Removes server-populated fields and those that depend on the source cluster's network. */
     private static ObjectNode normalized(String resource, ObjectNode object) {
         JsonNode owners = object.path("metadata").path(OWNERS);
         OwnFields.removeCommon(object);

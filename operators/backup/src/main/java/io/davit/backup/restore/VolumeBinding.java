@@ -182,7 +182,7 @@ final class VolumeBinding {
         return volume.at("/spec/persistentVolumeReclaimPolicy").asText().equals("Retain");
     }
 
-    /** Whether its PVC was deleted. */
+    /** Returns whether the PV's PVC was deleted. */
     static boolean isReleased(JsonNode volume) {
         return Set.of("Released", "Failed").contains(volume.at("/status/phase").asText());
     }
@@ -259,7 +259,7 @@ final class VolumeBinding {
         return new Quantity(resources.path("storage").asText("0")).getNumericalAmount();
     }
 
-    /** A user of the command line may have permissions in a namespace only. */
+    /** Tolerates a denied request, because a CLI user may have permissions in only one namespace. */
     private JsonNode get(ObjectPath path) {
         try {
             return cluster.get(path).map(JsonNode.class::cast).orElse(MissingNode.getInstance());

@@ -15,12 +15,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The volume data that a restore has for its PVCs.
+ * The volume data available for the PVCs of a restore.
  *
- * @param withData PVCs whose files or snapshots are restored, as {@code namespace/name} in the backup
- * @param withSnapshot those that are created from a snapshot
- * @param run its name
- * @param restore distinct for each restore, so that none gets the snapshots of another
+ * @param withData the PVCs whose files or snapshots are restored, as {@code namespace/name} in the backup
+ * @param withSnapshot the PVCs that are created from a snapshot
+ * @param run the name of the run
+ * @param restore unique to each restore, so that restores do not share VolumeSnapshots
  */
 record Volumes(Set<String> withData, Set<String> withSnapshot, String run, String restore) {
 
@@ -43,7 +43,7 @@ record Volumes(Set<String> withData, Set<String> withSnapshot, String run, Strin
         return withSnapshot.contains(claim.namespace() + "/" + claim.name());
     }
 
-    /** Omits a PV whose data go into a new volume: its own storage may be lost, or in use by the original. */
+    /** Omits a PV whose data is restored into a new volume: its storage may be lost, or in use by the original. */
     Planned withoutReplaced(Planned planned, Contents contents) {
         if (planned.action() != Action.CREATE || !planned.from().resource().equals(VolumeBinding.VOLUMES)) {
             return planned;
@@ -70,7 +70,7 @@ record Volumes(Set<String> withData, Set<String> withSnapshot, String run, Strin
         }
     }
 
-    /** The name of the VolumeSnapshot that a PVC is created from, and of its content. */
+    /** Returns the name of the VolumeSnapshot, and of its content, that a PVC is created from. */
     private String snapshotOf(ObjectPath claim) {
         return "davit-" + UUID.nameUUIDFromBytes((restore + "/" + claim).getBytes(StandardCharsets.UTF_8));
     }

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
-/** Finds out whether everything planned may be written, before the first object is. */
+/** Checks the permissions for all planned writes before the first one. */
 final class WriteAccess {
 
     private static final Map<Action, String> VERBS = new EnumMap<>(Map.of(
@@ -24,7 +24,7 @@ final class WriteAccess {
         this.permission = new Permission(client);
     }
 
-    /** Throws what would allow it. */
+    /** Throws an exception that lists the missing permissions, if any. */
     void require(List<Planned> planned) {
         Set<ResourceAttributes> needed = new LinkedHashSet<>();
         for (Planned each : planned) {

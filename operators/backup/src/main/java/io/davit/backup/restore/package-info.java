@@ -1,4 +1,4 @@
-/** Brings back what a run has. */
+/** Restores a run into a cluster. */
 @NullMarked
 package io.davit.backup.restore;
 

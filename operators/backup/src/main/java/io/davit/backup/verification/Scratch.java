@@ -24,9 +24,9 @@ import java.util.Map;
 import java.util.UUID;
 
 /**
- * An empty API layer in this JVM, on a loopback port and with objects in memory, that goes when it is closed.
+ * A temporary in-process API server with in-memory storage, on a loopback port.
  *
- * <p>What only a live cluster can judge is not asked: its webhooks and policies, quotas and limits, and what it would add to objects.
+ * <p>It skips admission that depends on a live cluster: webhooks, policies, quotas, limit ranges and mutating plugins.
  */
 final class Scratch implements AutoCloseable {
 

@@ -25,9 +25,11 @@ import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Restores a run for a test, and compares each object with its copy. Application data are read whole, and so compared with their hashes.
+ * Verifies a run with a test restore, comparing each object with the backup. Application data is read in full, which
+ * checks its hashes.
  *
- * <p>Only damage fails the run. An object that is rejected or changed is named in the result, and the rest of the run stays usable.
+ * <p>Only corruption fails verification. Rejected or changed objects are listed in the result, and the rest of the run
+ * remains usable.
  */
 public final class Verifier {
 
@@ -45,7 +47,9 @@ public final class Verifier {
         this.clock = clock;
     }
 
-    /** @throws RepositoryException when the run cannot be read now, which says nothing about it */
+    /**
+     * @throws RepositoryException if the run is temporarily unreadable, which does not mean that it is corrupt
+     */
     public Verification verify(RunReader run) {
         try {
             return judge(run);
@@ -99,7 +103,7 @@ public final class Verifier {
                 + (objects.size() > NAMED ? ", …" : "");
     }
 
-    /** Reads application data, and objects whose kinds an extension server has. */
+    /** Reads application data and the objects of extension API servers. */
     private static long readOthers(RunReader run, Set<String> extensions) {
         List<Entry> others;
         try (var entries = run.entries()) {

@@ -1,4 +1,4 @@
-/** Proves that a run can be restored, in an API layer of its own. */
+/** Verifies that a run can be restored, using a temporary API server. */
 @NullMarked
 package io.davit.backup.verification;
 

@@ -21,7 +21,8 @@ import org.springframework.util.MimeType;
 import org.springframework.util.MimeTypeUtils;
 
 /**
- * {@code /actuator/autoscalers/default/web}: what an autoscaler decides, and why. With a load, as in {@code …/web/spike}, how its replicas would follow it.
+ * The Actuator endpoint {@code /actuator/autoscalers/default/web}, which explains an HPA's decision. With a load, as in
+ * {@code …/web/spike}, it simulates the replica count.
  */
 @Endpoint(id = "autoscalers")
 final class AutoscalersEndpoint {
@@ -49,10 +50,10 @@ final class AutoscalersEndpoint {
     }
 
     /**
-     * Draws the replicas over a load.
+     * Plots the simulated replica count for a load.
      *
-     * @param load what was recorded, or one that is made up
-     * @param set changes of the spec to compare with. The server checks them by a dry run, for which the application needs the right to update autoscalers.
+     * @param load the recorded load or a synthetic one
+     * @param set spec changes to compare; they are validated with a dry run, which requires permission to update HPAs
      */
     @ReadOperation
     WebEndpointResponse<String> replay(

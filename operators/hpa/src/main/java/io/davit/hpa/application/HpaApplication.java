@@ -25,7 +25,7 @@ import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 
-/** Scales the workloads of a cluster, unless somebody else does. */
+/** The Spring Boot application of the HPA operator. It stands by while another HPA controller is running. */
 @SpringBootApplication(proxyBeanMethods = false)
 @EnableConfigurationProperties(HpaProperties.class)
 public class HpaApplication {

@@ -8,14 +8,15 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * How workloads are scaled. The first four are kube-controller-manager's {@code --horizontal-pod-autoscaler-…}.
+ * Configuration properties of the HPA operator. The first four correspond to kube-controller-manager's {@code
+ * --horizontal-pod-autoscaler-…} flags.
  *
- * @param tolerance How far a metric may be from its target without a change.
- * @param downscaleStabilization How long fewer replicas must have been enough, for autoscalers without a window of their own.
- * @param cpuInitializationPeriod How long after its start a pod's CPU may tell more of its start than of its load.
- * @param initialReadinessDelay How long a pod that was never ready counts as starting.
- * @param scrapeTimeout How long the pods of an autoscaler may take to show their metrics.
- * @param prometheus Who answers the queries of autoscalers' annotations.
+ * @param tolerance Maximum deviation of the metric-to-target ratio from 1 that does not trigger scaling.
+ * @param downscaleStabilization Scale-down stabilization window for HPAs that do not set their own.
+ * @param cpuInitializationPeriod Period after pod start during which CPU samples may be skipped.
+ * @param initialReadinessDelay Period after pod start during which a pod that has never been ready counts as starting.
+ * @param scrapeTimeout Timeout for scraping all pods of an HPA.
+ * @param prometheus Prometheus server that evaluates the queries in HPA annotations.
  */
 @ConfigurationProperties("davit.hpa")
 public record HpaProperties(
@@ -27,12 +28,12 @@ public record HpaProperties(
         @DefaultValue PrometheusServer prometheus) {
 
     /**
-     * A Prometheus, or what has its API.
+     * A Prometheus-compatible server.
      *
-     * @param url Such as http://prometheus.monitoring:9090. By default there is none.
-     * @param timeout How long an answer may take.
-     * @param maxAge How old a value may be.
-     * @param tokenFile File with a bearer token.
+     * @param url URL of the server, such as http://prometheus.monitoring:9090. Unset by default.
+     * @param timeout Query timeout.
+     * @param maxAge Maximum age of a sample.
+     * @param tokenFile File that contains a bearer token.
      */
     public record PrometheusServer(
             @Nullable String url,

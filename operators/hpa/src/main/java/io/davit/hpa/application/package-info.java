@@ -1,4 +1,4 @@
-/** The controller of HorizontalPodAutoscalers as an application, for any cluster. */
+/** The standalone HPA operator, for any Kubernetes cluster. */
 @NullMarked
 package io.davit.hpa.application;
 

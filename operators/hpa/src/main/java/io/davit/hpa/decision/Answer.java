@@ -6,21 +6,21 @@ import io.fabric8.kubernetes.api.model.autoscaling.v2.MetricStatusBuilder;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What came of one metric of a spec. */
+/** The result of evaluating one metric of an HPA. */
 public sealed interface Answer {
 
     MetricSpec spec();
 
-    /** For the autoscaler's {@code currentMetrics}. */
+    /** Returns the entry for the HPA's {@code status.currentMetrics}. */
     MetricStatus status();
 
     /**
-     * It asks for replicas.
+     * A metric that produced a replica proposal.
      *
-     * @param name as reasons and conditions call it
-     * @param pods what each pod counted as; none where the metric is not of pods
-     * @param samples what was measured, by pod
-     * @param requests what the target is a percentage of, in thousandths, by pod
+     * @param name the metric's name in reasons and conditions
+     * @param pods how each pod was classified; empty unless the metric is per pod
+     * @param samples the samples by pod
+     * @param requests the resource requests in milli-units by pod, for a utilization target
      */
     record Asked(
             MetricSpec spec,
@@ -32,7 +32,7 @@ public sealed interface Answer {
             Map<String, Long> requests)
             implements Answer {}
 
-    /** It says nothing. */
+    /** A metric that could not be evaluated. */
     record Failed(MetricSpec spec, MetricProblem problem) implements Answer {
 
         @Override
@@ -40,7 +40,7 @@ public sealed interface Answer {
             return new MetricStatusBuilder().withType("").build();
         }
 
-        /** What was wrong. */
+        /** Returns the cause. */
         public @Nullable String why() {
             return problem.getMessage();
         }

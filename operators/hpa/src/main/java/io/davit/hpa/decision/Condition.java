@@ -1,6 +1,6 @@
 package io.davit.hpa.decision;
 
-/** A condition of an autoscaler, without the time since which it has its status. */
+/** An HPA condition without its transition time. */
 public record Condition(String type, boolean is, String reason, String message) {
 
     static Condition active(boolean is, String reason, String message) {
@@ -11,7 +11,7 @@ public record Condition(String type, boolean is, String reason, String message) 
         return new Condition("AbleToScale", is, reason, message);
     }
 
-    /** Whether an autoscaler scaled the workload to zero. */
+    /** Returns the {@code ScaledToZero} condition. */
     public static Condition toZero(boolean is) {
         return is
                 ? new Condition("ScaledToZero", true, "ScaledToZero", "the HPA controller scaled the workload to zero")

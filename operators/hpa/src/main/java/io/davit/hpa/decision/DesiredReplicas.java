@@ -10,14 +10,14 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * How many replicas a workload is to have, with everything that led there: conditions, Events and explanations are told from it.
+ * A scaling decision and its inputs, from which conditions, Events and explanations are derived.
  *
- * @param current how many it was to have before
- * @param replicas as many where nothing can be said
- * @param reason of a change
- * @param answers of the metrics, in the order of the spec
- * @param limits that the result went through, in order
- * @param history with this decision in it
+ * @param current the previous desired replica count
+ * @param replicas the new replica count; equal to {@code current} if it cannot be computed
+ * @param reason the reason for a change
+ * @param answers the metric results, in spec order
+ * @param limits the limits that were applied, in order
+ * @param history the history including this decision
  */
 public record DesiredReplicas(
         int current,
@@ -33,22 +33,24 @@ public record DesiredReplicas(
         limits = List.copyOf(limits);
     }
 
-    /** What the decision was made from. */
+    /** The basis of the decision. */
     public sealed interface Outcome {
 
-        /** Somebody has scaled it to zero, which turns its autoscaler off. */
+        /** The target was scaled to zero externally, which disables autoscaling. */
         record Disabled() implements Outcome {}
 
-        /** It was outside of its bounds: that needs no metrics. */
+        /** The replica count was outside the minimum or maximum, so no metrics were read. */
         record OutOfBounds() implements Outcome {}
 
-        /** @param metric that asked for most */
+        /**
+         * @param metric the metric with the highest proposal
+         */
         record Measured(String metric) implements Outcome {}
 
         /**
-         * There was nothing to decide from.
+         * The replica count could not be computed.
          *
-         * @param problem why the autoscaler is not active
+         * @param problem the reason scaling is not active
          */
         record Unknown(Condition problem, List<Warning> warnings) implements Outcome {
 
@@ -58,13 +60,13 @@ public record DesiredReplicas(
         }
     }
 
-    /** What went wrong, as an Event tells it. */
+    /** The reason and message of a warning Event. */
     public record Warning(String reason, String message) {}
 
     /**
-     * Decides.
+     * Computes the desired replicas.
      *
-     * @param scaledToZero whether the workload has no replicas because an autoscaler wanted so
+     * @param scaledToZero whether the HPA itself scaled the workload to zero
      */
     public static DesiredReplicas of(
             HorizontalPodAutoscalerSpec spec,
@@ -147,17 +149,17 @@ public record DesiredReplicas(
         return replicas != current;
     }
 
-    /** What the metrics asked for together; as many as now where they asked for nothing. */
+    /** Returns the highest proposal of the metrics, or the current count if there is none. */
     public int asked() {
         return limits.isEmpty() ? replicas : limits.getFirst().before();
     }
 
-    /** What was measured, for the autoscaler's status. */
+    /** Returns the current metrics for the HPA's status. */
     public List<MetricStatus> metrics() {
         return answers.stream().map(Answer::status).toList();
     }
 
-    /** The conditions that the decision alone sets, in order. */
+    /** Returns the conditions that follow from the decision alone, in order. */
     public List<Condition> conditions() {
         return switch (outcome) {
             case Outcome.Disabled disabled ->
@@ -177,7 +179,7 @@ public record DesiredReplicas(
         };
     }
 
-    /** What Events warn of, in order. */
+    /** Returns the warning Events, in order. */
     public List<Warning> warnings() {
         List<Warning> warnings = new ArrayList<>();
         for (Answer answer : answers) {
@@ -192,7 +194,7 @@ public record DesiredReplicas(
         return warnings;
     }
 
-    /** What the metrics ask for together: as much as the one that asks for most. */
+    /** The highest proposal among the metrics. */
     private record Highest(int replicas, String name, List<Answer> answers, List<MetricProblem> problems) {
 
         static Highest of(List<Answer> answers) {
@@ -222,7 +224,7 @@ public record DesiredReplicas(
                             : current < least ? "Current number of replicas below Spec.MinReplicas" : "";
         }
 
-        /** Without some metrics it is not known whether fewer replicas would do. */
+        /** Scaling down is unsafe while some metrics are missing. */
         boolean isUnusable(int current) {
             return problems.size() >= answers.size() || (!problems.isEmpty() && replicas < current);
         }

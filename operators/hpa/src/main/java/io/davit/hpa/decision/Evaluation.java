@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Asks the metrics of one autoscaler, each for itself. */
+/** Evaluates each metric of an HPA independently. */
 final class Evaluation {
 
     private static final String NO_TARGET = "neither a value target nor an average value target was set";
@@ -241,8 +241,8 @@ final class Evaluation {
     }
 
     /**
-     * What belongs to no single pod: as a whole, or each replica's part of it. In the safe mode it is shared by the replicas that there shall be, not
-     * by the pods that a rollout adds or takes for a while.
+     * Evaluates an object or external metric against a total or per-replica target. Safe mode divides by the desired
+     * replicas rather than by the pods, whose number fluctuates during a rollout.
      */
     private Proposal shared(MetricTarget target, long used, String invalid) throws Metrics.MissingException {
         int current = workload.specReplicas();
@@ -268,7 +268,7 @@ final class Evaluation {
         return selector == null ? "nil" : "&LabelSelector{MatchLabels:" + selector.getMatchLabels() + "}";
     }
 
-    /** In thousandths only where they are needed. */
+    /** Returns a quantity that uses milli-units only if necessary. */
     static Quantity quantity(long milli) {
         return milli % 1000 == 0
                 ? new Quantity(Long.toString(milli / 1000))

@@ -10,10 +10,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What was decided before, as far as it still matters.
+ * The recent scaling history needed for stabilization and rate limits.
  *
- * @param recommendations what metrics asked for, before it was stabilized; only those that are the most or the least since then
- * @param changes of the workload, by this autoscaler
+ * @param recommendations recommendations before stabilization; each is kept only while no later one is as high, or no
+ *     later one as low
+ * @param changes the scale events caused by this HPA
  */
 public record History(List<Recommendation> recommendations, List<Change> changes) {
 
@@ -24,13 +25,18 @@ public record History(List<Recommendation> recommendations, List<Change> changes
         changes = List.copyOf(changes);
     }
 
-    /** Replicas that metrics asked for. */
+    /** A replica count that the metrics recommended. */
     public record Recommendation(Instant at, int replicas) {}
 
-    /** @param by how many replicas were added; negative for removed ones */
+    /**
+     * @param by the number of replicas added; negative if removed
+     */
     public record Change(Instant at, int by) {}
 
-    /** As far as the status of an autoscaler tells: whether more or less was asked for lately than now. */
+    /**
+     * Approximates the history from an HPA's status, which shows only whether a recent recommendation was higher or
+     * lower.
+     */
     public static History ofStatus(@Nullable HorizontalPodAutoscalerStatus status, Instant now) {
         if (status == null || status.getDesiredReplicas() == null) {
             return NONE;
@@ -42,9 +48,9 @@ public record History(List<Recommendation> recommendations, List<Change> changes
     }
 
     /**
-     * With another recommendation, the newest.
+     * Returns a copy with a new recommendation.
      *
-     * @param memory how long recommendations matter
+     * @param memory how long recommendations are retained
      */
     History recommended(int replicas, Instant now, Duration memory) {
         List<Recommendation> kept = new ArrayList<>();
@@ -62,8 +68,8 @@ public record History(List<Recommendation> recommendations, List<Change> changes
     }
 
     /**
-     * The workload was scaled. That is remembered only for the policies of a behavior: each change takes the place of an older one of its direction
-     * that none of the direction's policies reaches back to.
+     * Returns a copy with a scale event, which is recorded only for the policies of {@code spec.behavior}. It replaces
+     * an event in the same direction that is older than all of that direction's policy periods.
      */
     public History changed(int by, Instant now, @Nullable HorizontalPodAutoscalerBehavior behavior) {
         if (behavior == null) {
@@ -82,12 +88,12 @@ public record History(List<Recommendation> recommendations, List<Change> changes
         return new History(recommendations, all);
     }
 
-    /** Replicas that were added in the last seconds. */
+    /** Returns the number of replicas added within the given period. */
     int added(int seconds, Instant now) {
         return sum(seconds, now, 1);
     }
 
-    /** Replicas that were removed in the last seconds. */
+    /** Returns the number of replicas removed within the given period. */
     int removed(int seconds, Instant now) {
         return sum(seconds, now, -1);
     }

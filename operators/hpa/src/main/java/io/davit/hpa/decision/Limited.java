@@ -1,16 +1,16 @@
 package io.davit.hpa.decision;
 
 /**
- * Replicas after a rule was applied.
+ * A replica count after a limit was applied.
  *
- * @param before how many there would have been without the rule
- * @param reason the condition's
- * @param message the condition's
- * @param because what the rule went by, for explanations
+ * @param before the count without the limit
+ * @param reason the condition's reason
+ * @param message the condition's message
+ * @param because the limit's inputs, for explanations
  */
 public record Limited(Rule rule, int before, int replicas, String reason, String message, String because) {
 
-    /** In the order in which they apply. */
+    /** The limits, in the order they are applied. */
     public enum Rule {
         STABILIZATION("AbleToScale"),
         LIMITS("ScalingLimited");

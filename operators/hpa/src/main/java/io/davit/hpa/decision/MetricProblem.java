@@ -1,6 +1,9 @@
 package io.davit.hpa.decision;
 
-/** Why a metric asks for nothing: the condition's and the Event's reason, what was wrong, and the same as part of a longer message. */
+/**
+ * Signals that a metric cannot be evaluated. Carries the reason for the condition and the Event, a message, and a
+ * summary to embed in longer messages.
+ */
 public final class MetricProblem extends Exception {
 
     private static final long serialVersionUID = 1L;
@@ -8,7 +11,9 @@ public final class MetricProblem extends Exception {
     private final String reason;
     private final String summary;
 
-    /** @param summary begins with what could not be had */
+    /**
+     * @param summary starts with the metric that could not be retrieved
+     */
     MetricProblem(String reason, String message, String summary) {
         super(message);
         this.reason = reason;

@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The metrics that a decision is made from. */
+/** Provides the metrics for a scaling decision. */
 public interface Metrics {
 
-    /** There are no such metrics now. The message goes into conditions and Events. */
+    /** Signals that a metric is unavailable. The message appears in conditions and Events. */
     final class MissingException extends Exception {
 
         private static final long serialVersionUID = 1L;
@@ -21,20 +21,20 @@ public interface Metrics {
     }
 
     /**
-     * What pods use of a resource such as {@code cpu}, by their names.
+     * Returns the usage of a resource such as {@code cpu}, by pod name.
      *
-     * @param container null for all containers of a pod together
+     * @param container null for the sum of all containers
      */
     Map<String, Sample> resource(String namespace, LabelSelector pods, String resource, @Nullable String container)
             throws MissingException;
 
-    /** A metric of pods, by their names. */
+    /** Returns a pods metric, by pod name. */
     Map<String, Sample> ofPods(String namespace, LabelSelector pods, MetricIdentifier metric) throws MissingException;
 
-    /** A metric of one object. */
+    /** Returns an object metric. */
     Sample ofObject(String namespace, CrossVersionObjectReference object, MetricIdentifier metric)
             throws MissingException;
 
-    /** A metric of something outside of the cluster, which may have several values. */
+    /** Returns an external metric, which may have several values. */
     List<Sample> external(String namespace, MetricIdentifier metric) throws MissingException;
 }

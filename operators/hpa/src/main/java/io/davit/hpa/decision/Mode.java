@@ -1,9 +1,9 @@
 package io.davit.hpa.decision;
 
-/** Which rules a decision follows. */
+/** The scaling algorithm to use. */
 public enum Mode {
-    /** Kubernetes'. */
+    /** The standard Kubernetes algorithm. */
     USUAL,
-    /** Those that neither a rollout nor a missing metric misleads. */
+    /** Safe mode, in which neither a rollout nor a missing metric causes scaling. */
     SAFE
 }

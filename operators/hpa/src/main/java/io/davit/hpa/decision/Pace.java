@@ -13,10 +13,11 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How fast replicas may follow what metrics ask for: no faster than {@code spec.behavior} allows, or than the usual rules where there is none.
+ * Applies the stabilization windows and rate limits of {@code spec.behavior}, or the defaults if it is unset.
  *
- * @see <a href="https://kubernetes.io/docs/tasks/run-application/horizontal-pod-autoscale/#configurable-scaling-behavior">Configurable scaling
- *     behavior</a>
+ * @see <a
+ *     href="https://kubernetes.io/docs/tasks/run-application/horizontal-pod-autoscale/#configurable-scaling-behavior">Configurable
+ *     scaling behavior</a>
  */
 final class Pace {
 
@@ -36,7 +37,7 @@ final class Pace {
         this.now = now;
     }
 
-    /** How long recommendations matter. */
+    /** Returns how long recommendations must be retained. */
     static Duration memory(@Nullable HorizontalPodAutoscalerBehavior behavior, Settings settings) {
         int usual = (int) settings.downscaleStabilization().toSeconds();
         return Duration.ofSeconds(
@@ -45,7 +46,7 @@ final class Pace {
                         : Math.max(window(behavior.getScaleUp(), 0), window(behavior.getScaleDown(), usual)));
     }
 
-    /** Does not follow every short rise and fall. */
+    /** Applies the stabilization windows to prevent flapping. */
     Limited stabilize(int current, int desired) {
         int usual = (int) settings.downscaleStabilization().toSeconds();
         Recommendation asked = new Recommendation(now, desired);
@@ -92,7 +93,7 @@ final class Pace {
                 : rules.getStabilizationWindowSeconds();
     }
 
-    /** Keeps to the bounds, and to the rate of change. No limit turns a change around. */
+    /** Applies the replica bounds and rate limits. A limit never reverses the direction of a change. */
     Limited limit(int current, int desired, int least, int most) {
         if (behavior == null) {
             int limit = Math.max(2 * current, 4);
@@ -121,7 +122,7 @@ final class Pace {
         return Limited.inRange(desired, "there is no change to limit");
     }
 
-    /** How far a policy, or all of them together, lets the replicas go. */
+    /** The replica count that a policy, or a set of policies, allows. */
     private record Bound(int replicas, String because) {}
 
     private Bound up(int current, @Nullable HPAScalingRules rules) {
@@ -155,7 +156,9 @@ final class Pace {
                 current, rules, bounds, Comparator.comparingInt(Bound::replicas).reversed());
     }
 
-    /** @param byChange the largest change last */
+    /**
+     * @param byChange orders the largest change last
+     */
     private static Bound select(
             int current, @Nullable HPAScalingRules rules, List<Bound> bounds, Comparator<Bound> byChange) {
         Bound none = new Bound(current, "the spec's selectPolicy is Disabled");
@@ -178,7 +181,7 @@ final class Pace {
                                 replicas));
     }
 
-    /** The replicas when the policy's period began. */
+    /** Returns the replica count at the start of the policy's period. */
     private int start(int current, HPAScalingPolicy policy) {
         int seconds = policy.getPeriodSeconds();
         return current - history.added(seconds, now) + history.removed(seconds, now);
@@ -188,7 +191,7 @@ final class Pace {
         return rules == null || rules.getPolicies().isEmpty() ? usual : rules.getPolicies();
     }
 
-    /** The longest period of the policies for a direction. */
+    /** Returns the longest policy period for a direction. */
     static int longest(@Nullable HPAScalingRules rules) {
         return policies(rules, List.of(DOUBLE)).stream()
                 .mapToInt(HPAScalingPolicy::getPeriodSeconds)

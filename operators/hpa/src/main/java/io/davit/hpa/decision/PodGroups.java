@@ -14,22 +14,22 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which pods count for a metric.
+ * Groups pods by whether their samples count for a metric.
  *
- * @param standings by the pods' names
- * @param serving how many pods are ready to take their part of the load, counted or not
+ * @param standings the classification by pod name
+ * @param serving the number of ready pods, whether or not they count
  */
 record PodGroups(Map<String, Standing> standings, int serving) {
 
-    /** How long a pod is ready before its load says something about the others', in the safe mode. */
+    /** How long a pod must have been ready before it counts in safe mode. */
     private static final Duration WARM_UP = Duration.ofMinutes(1);
 
-    /** When what a pod uses tells of its load. */
+    /** Decides whether a pod's sample reflects its load. */
     private interface Rule {
         Standing of(Pod pod, Sample sample);
     }
 
-    /** As Kubernetes does: for CPU, pods that start don't count. */
+    /** Groups pods as Kubernetes does: starting pods do not count for CPU. */
     static PodGroups of(
             Collection<Pod> pods, Map<String, Sample> metrics, String resource, Settings settings, Instant now) {
         return of(
@@ -40,7 +40,7 @@ record PodGroups(Map<String, Standing> standings, int serving) {
                         : (pod, sample) -> Standing.COUNTS);
     }
 
-    /** For every metric, only pods that have been ready for a while count. */
+    /** Groups pods for safe mode: only pods that have warmed up count, for every metric. */
     static PodGroups settled(Collection<Pod> pods, Map<String, Sample> metrics) {
         return of(pods, metrics, PodGroups::ofSettled);
     }
@@ -76,7 +76,7 @@ record PodGroups(Map<String, Standing> standings, int serving) {
                 : pod.getStatus().getPhase();
     }
 
-    /** The CPU that a pod uses may be that of its start. */
+    /** Classifies a pod for CPU, whose usage may reflect startup rather than load. */
     private static Standing ofCpu(Pod pod, Sample sample, Settings settings, Instant now) {
         Optional<PodCondition> ready = readiness(pod);
         if (ready.isEmpty() || pod.getStatus().getStartTime() == null) {
@@ -132,13 +132,13 @@ record PodGroups(Map<String, Standing> standings, int serving) {
         return names(Group.MISSING);
     }
 
-    /** Whether each pod counts that is there to stay. */
+    /** Returns whether all pods count, apart from the ignored ones. */
     boolean isSettled() {
         return standings.values().stream()
                 .allMatch(each -> each.group() == Group.READY || each.group() == Group.IGNORED);
     }
 
-    /** What was measured of the pods that count. Metrics may know pods that are not listed yet. */
+    /** Returns the samples of the pods that count. Metrics may include pods that are not listed yet. */
     Map<String, Long> counted(Map<String, Sample> samples) {
         Map<String, Long> counted = new LinkedHashMap<>();
         samples.forEach((pod, sample) -> {

@@ -4,14 +4,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The replicas that one metric asks for, and how they were counted.
+ * The replica count proposed for one metric, and how it was calculated.
  *
- * @param utilization in percent of the requests, where the target is one
- * @param milli the measured value that the target is compared with, in thousandths
- * @param ratio of what was measured to the target
- * @param careful the ratio after pods without metrics, or not ready, were taken into account; null where there are none
- * @param multiplier what the ratio was multiplied with: pods or replicas
- * @param taken what was assumed of pods that did not count, in thousandths
+ * @param utilization the usage as a percentage of requests, for a utilization target
+ * @param milli the measured value in milli-units
+ * @param ratio the ratio of the measured value to the target
+ * @param careful the ratio recalculated for unready pods and pods without metrics; null if there are none
+ * @param multiplier the number of pods or replicas that the ratio was multiplied by
+ * @param taken the usage assumed for pods that did not count, in milli-units
  */
 public record Proposal(
         int replicas,
@@ -23,17 +23,17 @@ public record Proposal(
         Rule rule,
         Map<String, Long> taken) {
 
-    /** What decided in the end. */
+    /** The rule that determined the proposal. */
     public enum Rule {
-        /** The ratio. */
+        /** The replica count is proportional to the ratio. */
         PROPORTION,
-        /** The ratio is so near to 1 that nothing changes. */
+        /** The ratio is within the tolerance, so nothing changes. */
         TOLERANCE,
-        /** Pods that did not count could turn the change around. */
+        /** Pods that did not count could reverse the direction, so nothing changes. */
         TURNED,
-        /** As many replicas as share the value at its target. */
+        /** The value is divided by the per-replica target. */
         SHARED,
-        /** Safe mode: nothing is removed while pods have no metrics. */
+        /** Safe mode: no scale-down while pods lack metrics. */
         MISSING,
         /** Safe mode: no pod has been ready for a minute. */
         UNSETTLED

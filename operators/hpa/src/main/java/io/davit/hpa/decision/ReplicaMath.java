@@ -8,9 +8,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * From measured values to replicas. The order of operations is kube-controller-manager's: it decides on which side of a tolerance a value falls.
+ * Calculates replica counts from metric values. The order of operations matches kube-controller-manager's, because
+ * rounding determines on which side of a tolerance a value falls.
  *
- * @see <a href="https://kubernetes.io/docs/tasks/run-application/horizontal-pod-autoscale/#algorithm-details">Algorithm details</a>
+ * @see <a href="https://kubernetes.io/docs/tasks/run-application/horizontal-pod-autoscale/#algorithm-details">Algorithm
+ *     details</a>
  */
 final class ReplicaMath {
 
@@ -20,16 +22,20 @@ final class ReplicaMath {
         this.tolerances = tolerances;
     }
 
-    /** What metrics of pods say: how much is used for each unit of the target. */
+    /** Relates the usage of pods to the target. */
     interface Usage {
 
         Measured of(Map<String, Long> metrics) throws Metrics.MissingException;
 
-        /** What a pod without a metric is taken to use, so that it does not help to scale down. */
+        /**
+         * Returns the usage assumed for a pod without a metric, chosen so that it does not contribute to a scale-down.
+         */
         long assumed(String pod);
     }
 
-    /** @param level what is compared with the target: percent of the requests, or an average in thousandths */
+    /**
+     * @param level the value compared with the target: a percentage of requests, or an average in milli-units
+     */
     record Measured(long level, long target, @Nullable Integer utilization, long average) {
 
         double ratio() {
@@ -37,7 +43,9 @@ final class ReplicaMath {
         }
     }
 
-    /** @param target in percent of what the pods request */
+    /**
+     * @param target a percentage of the pods' requests
+     */
     static Usage utilization(Map<String, Long> requests, int target) {
         return new Usage() {
             @Override
@@ -76,7 +84,9 @@ final class ReplicaMath {
         return used <= Long.MAX_VALUE / 100 ? used * 100 / requested : used / Math.max(1, requested / 100);
     }
 
-    /** @param target of the average, in thousandths */
+    /**
+     * @param target the average in milli-units
+     */
     static Usage average(long target) {
         return new Usage() {
             @Override
@@ -92,13 +102,13 @@ final class ReplicaMath {
         };
     }
 
-    /** At most the largest number there is. */
+    /** Adds with saturation. */
     static long sum(long a, long b) {
         long sum = a + b;
         return a > 0 && b > 0 && sum < 0 ? Long.MAX_VALUE : sum;
     }
 
-    /** What pods use, each for itself. */
+    /** Calculates the proposal for a per-pod metric. */
     Proposal ofPods(int current, PodGroups groups, Map<String, Sample> samples, Usage usage)
             throws Metrics.MissingException {
         Map<String, Long> metrics = groups.counted(samples);
@@ -136,7 +146,10 @@ final class ReplicaMath {
         return crosses || turns ? Rule.TURNED : Rule.PROPORTION;
     }
 
-    /** Pods without metrics count against the change that the others ask for; those that start against a growth. */
+    /**
+     * Returns conservative usage assumptions: pods without metrics dampen any change, and starting pods dampen a
+     * scale-up.
+     */
     private static Map<String, Long> taken(PodGroups groups, Usage usage, double ratio) {
         Map<String, Long> taken = new HashMap<>();
         if (ratio != 1.0) {
@@ -167,10 +180,11 @@ final class ReplicaMath {
     }
 
     /**
-     * The safe mode: what settled pods use, for as many replicas as there shall be.
+     * Calculates the safe-mode proposal from the usage of warmed-up pods and the desired replica count.
      *
-     * <p>During a rollout there are more or fewer pods than that, and new ones use more while they start. The load may be each pod's own, or shared
-     * by those that are ready. A change must be right either way, so a rollout alone never is a reason for one.
+     * <p>During a rollout, the pod count differs from that count, and new pods use more while they start. The load may
+     * be per pod or shared among the ready pods. A change must be justified under both assumptions, so a rollout alone
+     * never causes one.
      */
     Proposal ofSettledPods(int current, PodGroups groups, Map<String, Sample> samples, Usage usage)
             throws Metrics.MissingException {
@@ -214,9 +228,9 @@ final class ReplicaMath {
     }
 
     /**
-     * A value of one thing that all replicas share.
+     * Calculates the proposal for a {@code Value} target.
      *
-     * @param ready by how many pods it is shared
+     * @param ready the number of ready pods
      */
     Proposal value(int current, int ready, long used, long target) {
         double ratio = used / (double) target;
@@ -228,7 +242,7 @@ final class ReplicaMath {
                 : shared(ceil(ratio * ready), used, ratio, ready, Rule.PROPORTION);
     }
 
-    /** Pods that run and are ready. */
+    /** Counts the pods that are running and ready. */
     static int ready(Collection<Pod> pods) throws Metrics.MissingException {
         if (pods.isEmpty()) {
             throw new Metrics.MissingException(
@@ -238,9 +252,9 @@ final class ReplicaMath {
     }
 
     /**
-     * A value of one thing, of which each replica takes its part.
+     * Calculates the proposal for an {@code AverageValue} target.
      *
-     * @param replicas that there are
+     * @param replicas the current replica count
      */
     Proposal averageValue(int replicas, long used, long target) {
         double ratio = used / ((double) target * replicas);
@@ -254,7 +268,7 @@ final class ReplicaMath {
         return new Proposal(replicas, null, milli, ratio, null, multiplier, rule, Map.of());
     }
 
-    /** At most the largest number of replicas that there can be. */
+    /** Rounds up, saturating at the largest possible replica count. */
     private static int ceil(double replicas) {
         return (int) Math.ceil(replicas);
     }

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What pods request of a resource, in thousandths. */
+/** Calculates the resource requests of pods, in milli-units. */
 final class Requests {
 
     private Requests() {}
@@ -47,7 +47,7 @@ final class Requests {
         return sum;
     }
 
-    /** Those that run as long as the pod. */
+    /** Returns the containers that run for the pod's lifetime, including sidecars. */
     private static Stream<Container> containers(Pod pod) {
         List<Container> first = pod.getSpec().getInitContainers();
         return Stream.concat(

@@ -7,15 +7,15 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * A measured value.
+ * A metric sample.
  *
- * @param milli in thousandths
- * @param at when the measurement ended
- * @param window how long it took
+ * @param milli the value in milli-units
+ * @param at the end of the measurement window
+ * @param window the length of the measurement window
  */
 public record Sample(long milli, Instant at, Duration window) {
 
-    /** A quantity in thousandths, rounded up as in Kubernetes. */
+    /** Converts a quantity to milli-units, rounding up as Kubernetes does. */
     public static long milli(Quantity quantity) {
         return quantity.getNumericalAmount()
                 .movePointRight(3)

@@ -3,12 +3,12 @@ package io.davit.hpa.decision;
 import java.time.Duration;
 
 /**
- * What kube-controller-manager has flags for.
+ * The equivalents of kube-controller-manager's HPA flags.
  *
- * @param tolerance how far a ratio may be from 1 without a change
- * @param downscaleStabilization for autoscalers without a window of their own
- * @param cpuInitialization how long after its start a pod's CPU may tell more of its start than of its load
- * @param initialReadiness how long a pod that was never ready counts as starting
+ * @param tolerance the maximum deviation of a ratio from 1 that does not trigger scaling
+ * @param downscaleStabilization the scale-down stabilization window for HPAs that do not set their own
+ * @param cpuInitialization the period after pod start during which CPU samples may be skipped
+ * @param initialReadiness the period after pod start during which a pod that has never been ready counts as starting
  */
 public record Settings(
         double tolerance, Duration downscaleStabilization, Duration cpuInitialization, Duration initialReadiness) {

@@ -1,6 +1,6 @@
 package io.davit.hpa.decision;
 
-/** What a pod counts as for one metric, and why. */
+/** The classification of a pod for one metric, with its reason. */
 public enum Standing {
     COUNTS(Group.READY, "counts"),
     DELETED(Group.IGNORED, "is being deleted"),
@@ -11,12 +11,12 @@ public enum Standing {
     STARTING(Group.UNREADY, "started a short time ago and is not ready"),
     JUST_READY(Group.UNREADY, "was not ready yet when its measurement began"),
     NEVER_READY(Group.UNREADY, "has not been ready since it started"),
-    /** Only in the safe mode. */
+    /** Safe mode only. */
     NOT_READY(Group.UNREADY, "is not ready"),
-    /** Only in the safe mode. */
+    /** Safe mode only. */
     WARMING_UP(Group.UNREADY, "has not been ready for a minute yet");
 
-    /** How the algorithm treats pods. */
+    /** How the algorithm treats a pod. */
     enum Group {
         READY,
         UNREADY,
@@ -36,7 +36,7 @@ public enum Standing {
         return group;
     }
 
-    /** Follows the pod's name in a sentence. */
+    /** Returns the reason as a phrase that follows the pod's name. */
     public String why() {
         return why;
     }

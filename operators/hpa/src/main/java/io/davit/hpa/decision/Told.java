@@ -8,7 +8,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The conditions of an autoscaler while a decision is carried out. The time of a transition changes only with the status. */
+/**
+ * Accumulates an HPA's conditions during a reconciliation. A transition time changes only when the condition's status
+ * does.
+ */
 public final class Told {
 
     private final Map<String, HorizontalPodAutoscalerCondition> conditions = new LinkedHashMap<>();
@@ -30,14 +33,14 @@ public final class Told {
                 new HorizontalPodAutoscalerCondition(since, told.message(), null, told.reason(), status, told.type()));
     }
 
-    /** Whether an autoscaler took its workload's last replica. */
+    /** Returns whether the HPA scaled its workload to zero. */
     public static boolean isScaledToZero(HorizontalPodAutoscaler autoscaler) {
         return autoscaler.getStatus() != null
                 && autoscaler.getStatus().getConditions().stream()
                         .anyMatch(each -> "ScaledToZero".equals(each.getType()) && "True".equals(each.getStatus()));
     }
 
-    /** Whether a condition is there, whatever its status. */
+    /** Returns whether the condition is present, regardless of its status. */
     public boolean has(String type) {
         return conditions.containsKey(type);
     }

@@ -5,7 +5,7 @@ import io.fabric8.kubernetes.api.model.autoscaling.v2.HPAScalingRules;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscalerBehavior;
 import org.jspecify.annotations.Nullable;
 
-/** How far the ratio of a metric to its target may be from 1 without a change. */
+/** The maximum deviations of the metric-to-target ratio from 1 that do not trigger scaling. */
 public record Tolerances(double up, double down) {
 
     public static Tolerances of(@Nullable HorizontalPodAutoscalerBehavior behavior, Settings settings) {
@@ -18,7 +18,7 @@ public record Tolerances(double up, double down) {
         return rules == null || rules.getTolerance() == null ? settings.tolerance() : approximate(rules.getTolerance());
     }
 
-    /** As Go multiplies: 9m is 0.009000000000000001. */
+    /** Converts with the same floating-point error as Kubernetes: 9m is 0.009000000000000001. */
     private static double approximate(Quantity quantity) {
         long milli = Sample.milli(quantity);
         return milli % 1000 == 0 ? Math.floorDiv(milli, 1000) : milli * 1e-3;

@@ -6,12 +6,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an autoscaler scales.
+ * The state of an HPA's scale target.
  *
- * @param specReplicas how many replicas it shall have
- * @param statusReplicas how many it has
- * @param selector of its pods
- * @param problem why it cannot be told which pods are its own
+ * @param specReplicas the desired replica count
+ * @param statusReplicas the actual replica count
+ * @param selector the pod selector
+ * @param problem the reason its pods cannot be determined
  */
 public record Workload(
         String namespace,
@@ -30,7 +30,7 @@ public record Workload(
     }
 
     /**
-     * What is wrong with the selector.
+     * A problem with the selector.
      *
      * @param condition the message of the condition
      */
@@ -49,7 +49,9 @@ public record Workload(
             return new Problem("InvalidSelector", message, "InvalidSelector", message);
         }
 
-        /** @param autoscalers that have some of the same pods */
+        /**
+         * @param autoscalers the HPAs that select some of the same pods
+         */
         public static Problem shared(String selector, List<String> autoscalers) {
             String message = "pods by selector %s are controlled by multiple HPAs: [%s]"
                     .formatted(selector, String.join(" ", autoscalers));

@@ -1,4 +1,4 @@
-/** How many replicas a workload should have: pure functions of what is known of it. */
+/** Pure functions that compute the desired replica count of a workload. */
 @NullMarked
 package io.davit.hpa.decision;
 

@@ -5,14 +5,16 @@ import java.math.RoundingMode;
 import java.util.List;
 import java.util.Locale;
 
-/** Measured values as people read them. */
+/** Formats metric values for display. */
 final class Amounts {
 
     private static final List<String> UNITS = List.of("", "Ki", "Mi", "Gi", "Ti");
 
     private Amounts() {}
 
-    /** @param milli in thousandths */
+    /**
+     * @param milli the value in milli-units
+     */
     static String text(String metric, long milli) {
         if (metric.startsWith("memory") || metric.endsWith("storage")) {
             return bytes(milli / 1000);

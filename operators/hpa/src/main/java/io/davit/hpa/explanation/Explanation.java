@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** A decision as text: each metric with its pods, then each limit, in the order in which they applied. */
+/** Renders a decision as text: each metric with its pods, then each limit in the order applied. */
 final class Explanation {
 
     private final DesiredReplicas decision;
@@ -93,7 +93,7 @@ final class Explanation {
         return "The " + spec.getType() + " metric";
     }
 
-    /** The resource that is measured, such as {@code memory}; empty for other metrics. */
+    /** Returns the name of the resource, such as {@code memory}; empty for other metric types. */
     private static String resource(MetricSpec spec) {
         return switch (spec.getType()) {
             case "Resource" -> spec.getResource().getName();
@@ -176,7 +176,7 @@ final class Explanation {
         }
     }
 
-    /** Where requests are wrong, so is what is measured against them. */
+    /** Recommends a request, because wrong requests make utilization misleading. */
     private void advise(String metric, Collection<Sample> used) {
         Optional<RequestAdvice> advice = switch (metric) {
             case "cpu" -> RequestAdvice.cpu(used, 1);

@@ -31,12 +31,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Decides for an autoscaler as its operator would at this moment, and changes nothing. */
+/** Computes the decision that the controller would make now, without changing anything. */
 public final class Present {
 
     private static final Kind<HorizontalPodAutoscaler> AUTOSCALERS = Kind.of(HorizontalPodAutoscaler.class);
 
-    /** Where no pod says another one, in thousandths. */
+    /** The request assumed if no pod has one, in milli-units. */
     private static final long USUAL_REQUEST = 1000;
 
     private final ApiClient api;
@@ -51,7 +51,7 @@ public final class Present {
         this.now = now;
     }
 
-    /** What it decides, and why. */
+    /** Explains the current decision. */
     public String explain(HorizontalPodAutoscaler autoscaler) {
         CrossVersionObjectReference reference = autoscaler.getSpec().getScaleTargetRef();
         String of = "%s scales %s %s".formatted(Key.of(autoscaler), reference.getKind(), reference.getName());
@@ -91,7 +91,7 @@ public final class Present {
                 now);
     }
 
-    /** What each pod requests of the metrics whose target is a percentage of that, by {@linkplain Load#id metric}. */
+    /** Returns the per-pod request for each utilization target, by {@linkplain Load#id metric}. */
     public Map<String, Long> requests(HorizontalPodAutoscaler autoscaler) {
         Map<String, Long> requests = new HashMap<>();
         DesiredReplicas decision = decide(autoscaler, Target.read(api, plurals, autoscaler));
@@ -145,7 +145,7 @@ public final class Present {
                                     Selectors.match(selector, pod.getMetadata().getLabels())));
         }
 
-        /** None for those whose target is not there, or cannot be scaled. */
+        /** Returns an empty stream if the target does not exist or is not scalable. */
         private Stream<LabelSelector> selector(HorizontalPodAutoscaler other) {
             try {
                 String text = Target.read(api, plurals, other).selector();

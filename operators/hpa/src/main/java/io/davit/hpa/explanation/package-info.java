@@ -1,4 +1,4 @@
-/** Why an autoscaler decides as it does, told to people. */
+/** Human-readable explanations of scaling decisions. */
 @NullMarked
 package io.davit.hpa.explanation;
 

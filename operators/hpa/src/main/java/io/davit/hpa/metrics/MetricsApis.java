@@ -28,10 +28,12 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The cluster's own metrics: {@code metrics.k8s.io}, {@code custom.metrics.k8s.io} and {@code external.metrics.k8s.io}. What pods use is read for all
- * of them at once, and good until the next period.
+ * A client for {@code metrics.k8s.io}, {@code custom.metrics.k8s.io} and {@code external.metrics.k8s.io}. Resource
+ * metrics are listed for all pods at once and cached for one sync period.
  *
- * @see <a href="https://kubernetes.io/docs/tasks/run-application/horizontal-pod-autoscale/#support-for-metrics-apis">Support for metrics APIs</a>
+ * @see <a
+ *     href="https://kubernetes.io/docs/tasks/run-application/horizontal-pod-autoscale/#support-for-metrics-apis">Support
+ *     for metrics APIs</a>
  */
 public final class MetricsApis implements Metrics {
 
@@ -39,7 +41,7 @@ public final class MetricsApis implements Metrics {
     private static final String CUSTOM = "/apis/custom.metrics.k8s.io/v1beta2/namespaces/";
     private static final String EXTERNAL = "/apis/external.metrics.k8s.io/v1beta1/namespaces/";
 
-    /** Nearly a period of the autoscalers: however many there are, the pods' metrics are listed once for all. */
+    /** Just under one sync period, so that all HPAs share a single list of pod metrics. */
     private static final Duration FRESH = Duration.ofSeconds(14);
 
     private static final int USUAL_WINDOW = 60;
@@ -51,7 +53,7 @@ public final class MetricsApis implements Metrics {
     private Map<String, List<JsonNode>> used = Map.of();
     private Instant at = Instant.MIN;
 
-    /** Why there are none until the next period: not every autoscaler has to wait for a server that does not answer. */
+    /** The last error, cached for one period so that not every HPA waits for an unresponsive server. */
     private @Nullable String problem;
 
     public MetricsApis(ApiClient api, Plurals plurals, Supplier<Instant> clock) {
@@ -95,7 +97,7 @@ public final class MetricsApis implements Metrics {
         return all;
     }
 
-    /** Null when a container has no such value: the pod then has none. */
+    /** Sums the containers' usage; null if any container lacks a value. */
     private static @Nullable Long sum(JsonNode containers, String resource, @Nullable String wanted) {
         long sum = 0;
         boolean any = false;
@@ -112,7 +114,7 @@ public final class MetricsApis implements Metrics {
         return any ? sum : null;
     }
 
-    /** What each pod uses, under every key of its labels. */
+    /** Returns the pod metrics, indexed by label. */
     private synchronized Map<String, List<JsonNode>> used() throws MissingException {
         if (at.plus(FRESH).isBefore(clock.get())) {
             try {
@@ -207,7 +209,7 @@ public final class MetricsApis implements Metrics {
                 Duration.ofSeconds(item.path("windowSeconds").asInt(USUAL_WINDOW)));
     }
 
-    /** Names of metrics may have any characters. */
+    /** Encodes a path segment, because metric names may contain any character. */
     private static String segment(String name) {
         return URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20");
     }
@@ -224,7 +226,9 @@ public final class MetricsApis implements Metrics {
         return parts.isEmpty() ? "" : "?" + String.join("&", parts);
     }
 
-    /** @param what as client-go names it in its messages */
+    /**
+     * @param what the resource as client-go names it in error messages
+     */
     private List<JsonNode> items(String path, String what) throws MissingException {
         try {
             return api.read(path, JSON, JsonNode.class)
@@ -241,7 +245,7 @@ public final class MetricsApis implements Metrics {
         }
     }
 
-    /** As Go writes them: {@code 1m30s}. */
+    /** Parses a Go duration such as {@code 1m30s}. */
     static Duration duration(String text) {
         Matcher part = DURATION.matcher(text);
         double seconds = 0;

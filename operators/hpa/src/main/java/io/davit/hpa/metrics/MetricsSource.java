@@ -5,18 +5,18 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
 import java.util.Collection;
 
-/** Says where the metrics of an autoscaler come from. */
+/** Selects the source of an HPA's metrics. */
 @FunctionalInterface
 public interface MetricsSource {
 
-    /** From the cluster's own APIs alone. */
+    /** Uses only the Kubernetes metrics APIs. */
     MetricsSource APIS = (autoscaler, pods, apis) -> apis;
 
     /**
-     * The metrics for one decision.
+     * Returns the metrics for one decision.
      *
-     * @param pods of the autoscaler
-     * @param apis the cluster's own
+     * @param pods the pods of the HPA's target
+     * @param apis the Kubernetes metrics APIs
      */
     Metrics of(HorizontalPodAutoscaler autoscaler, Collection<Pod> pods, Metrics apis);
 }

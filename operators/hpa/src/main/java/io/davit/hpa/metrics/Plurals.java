@@ -6,7 +6,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Where the objects of a kind are. */
+/** Maps kinds to resources, like a RESTMapper. */
 public final class Plurals {
 
     private final ApiClient api;
@@ -16,12 +16,12 @@ public final class Plurals {
         this.api = api;
     }
 
-    /** The path of an object. */
+    /** Returns the API path of an object. */
     public String path(String apiVersion, String kind, String namespace, String name) {
         return base(apiVersion) + "/namespaces/" + namespace + "/" + plural(apiVersion, kind) + "/" + name;
     }
 
-    /** A resource with its group, such as {@code deployments.apps}. */
+    /** Returns the group-qualified resource name, such as {@code deployments.apps}. */
     String groupResource(String apiVersion, String kind) {
         int slash = apiVersion.indexOf('/');
         String plural = plural(apiVersion, kind);

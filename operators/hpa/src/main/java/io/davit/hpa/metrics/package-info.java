@@ -1,4 +1,4 @@
-/** Where metrics come from. */
+/** Clients for the Kubernetes metrics APIs. */
 @NullMarked
 package io.davit.hpa.metrics;
 

@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The metrics of one autoscaler, each from where its annotations say. */
+/** Fetches each metric of an HPA from the source that its annotations specify. */
 record AnnotatedMetrics(
         String autoscaler,
         Map<String, String> annotations,
@@ -97,7 +97,7 @@ record AnnotatedMetrics(
                         .toList();
     }
 
-    /** All numbers that the query gives; at least one. */
+    /** Runs the query and returns its finite values, of which there is at least one. */
     private List<PrometheusSeries> ask(String namespace, String query, MetricIdentifier metric)
             throws MissingException {
         if (prometheus == null) {

@@ -11,21 +11,24 @@ import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Where an autoscaler's annotations say so, metrics come from Prometheus or from the pods themselves, not from the cluster's APIs. */
+/**
+ * Fetches metrics from Prometheus or directly from pods, instead of from the metrics APIs, if an HPA's annotations
+ * request it.
+ */
 public final class DirectMetrics implements MetricsSource {
 
-    /** With a metric's name behind it: the query that gives this metric. */
+    /** The prefix of the annotation that holds a metric's PromQL query. The metric name follows it. */
     public static final String QUERY = "query.hpa.davit.io/";
 
-    /** Port and path where pods show their metrics. */
+    /** The annotation with the port and path of the pods' metrics endpoint. */
     public static final String SCRAPE = "hpa.davit.io/scrape";
 
     private final @Nullable Prometheus prometheus;
     private final PodScraper pages;
 
     /**
-     * @param prometheus null where there is none to ask
-     * @param timeout how long all pods together may take
+     * @param prometheus null if none is configured
+     * @param timeout the timeout for scraping all pods
      */
     public DirectMetrics(@Nullable Prometheus prometheus, Duration timeout, Supplier<Instant> clock) {
         this.prometheus = prometheus;

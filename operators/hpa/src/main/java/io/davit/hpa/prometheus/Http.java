@@ -13,7 +13,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Requests to servers that may be slow, wrong or gone. Redirects are not followed. */
+/** An HTTP client for untrusted servers that may be slow or unavailable. It does not follow redirects. */
 final class Http {
 
     private static final long MOST_BYTES = 2 << 20;
@@ -45,7 +45,7 @@ final class Http {
             Thread.currentThread().interrupt();
             throw new MissingException("interrupted");
         } finally {
-            answer.cancel(true); // without effect on an answer that is there
+            answer.cancel(true); // no effect if the response has arrived
         }
     }
 

@@ -23,21 +23,23 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Reads metrics from the pods that have them. Of counters it gives how fast they grow in a second, from the second time on. */
+/** Scrapes the metrics endpoints of pods. Counters become per-second rates, which takes two scrapes. */
 final class PodScraper {
 
     private static final Pattern PLACE = Pattern.compile("([1-9][0-9]{0,4})(/\\S*)?");
     private static final String USUAL = "/actuator/prometheus";
     private static final Duration FORGOTTEN = Duration.ofMinutes(10);
 
-    /** Two readings that follow each other too closely tell little. */
+    /** The minimum interval between two scrapes for a meaningful rate. */
     private static final Duration LEAST_WINDOW = Duration.ofSeconds(5);
 
     private final Duration timeout;
     private final Supplier<Instant> clock;
     private final Map<String, Count> counts = new ConcurrentHashMap<>();
 
-    /** @param speed since the reading before; null for the first one */
+    /**
+     * @param speed the rate since the previous scrape; null for the first
+     */
     private record Count(double value, Instant at, @Nullable Sample speed) {}
 
     PodScraper(Duration timeout, Supplier<Instant> clock) {
@@ -46,9 +48,9 @@ final class PodScraper {
     }
 
     /**
-     * The metric of each pod that has it, by the pods' names.
+     * Returns the metric by pod name, for the pods that expose it.
      *
-     * @param reader whose readings these are: each has its own pace
+     * @param reader identifies the caller, whose counter state is tracked separately
      * @param place a port and a path, such as {@code 8080/actuator/prometheus}
      */
     Map<String, Sample> read(String reader, String place, Collection<Pod> pods, MetricIdentifier metric)
@@ -83,7 +85,7 @@ final class PodScraper {
         return samples;
     }
 
-    /** Not one on its node's network: its address is the node's, where others listen, too. */
+    /** Excludes host-network pods, whose IP address also reaches other processes on the node. */
     private static boolean isReadable(Pod pod) {
         return pod.getStatus() != null
                 && "Running".equals(pod.getStatus().getPhase())
@@ -140,7 +142,7 @@ final class PodScraper {
         if (window.compareTo(LEAST_WINDOW) < 0) {
             return before;
         }
-        // A smaller value than before is one that began anew.
+        // A decrease means that the counter was reset.
         double grown = now.value() < before.value() ? now.value() : now.value() - before.value();
         double speed = grown * 1000 / window.toMillis();
         return new Count(now.value(), now.at(), new Sample(Math.round(speed * 1000), now.at(), window));

@@ -22,12 +22,12 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks a Prometheus, or whatever else has its API.
+ * A client for the Prometheus query API.
  *
- * @param url of the server; <code>{namespace}</code> in it becomes the autoscaler's, for proxies that show each namespace its own metrics
- * @param timeout how long an answer may take
- * @param maxAge how old a value may be
- * @param tokenFile with a bearer token, which may change; null for none
+ * @param url the server URL; <code>{namespace}</code> is replaced with the HPA's namespace, for multi-tenant proxies
+ * @param timeout the query timeout
+ * @param maxAge the maximum age of a sample
+ * @param tokenFile a file with a bearer token, which may be rotated; null for none
  * @see <a href="https://prometheus.io/docs/prometheus/latest/querying/api/">HTTP API</a>
  */
 public record Prometheus(
@@ -38,7 +38,7 @@ public record Prometheus(
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    /** The present value of each series. */
+    /** Runs an instant query. */
     List<PrometheusSeries> query(String namespace, String query) throws MissingException {
         List<PrometheusSeries> found = send(namespace, query);
         return found.stream().anyMatch(PrometheusSeries::isStored)
@@ -46,7 +46,10 @@ public record Prometheus(
                 : found;
     }
 
-    /** Older servers know no {@code lookback_delta}, and each tells the time of a stored value only on request. */
+    /**
+     * Filters out stale samples. Older servers ignore {@code lookback_delta}, and sample timestamps require a separate
+     * query.
+     */
     private List<PrometheusSeries> recent(List<PrometheusSeries> found, List<PrometheusSeries> times) {
         Map<Map<String, String>, Instant> measured = times.stream()
                 .collect(Collectors.toMap(
@@ -125,12 +128,12 @@ public record Prometheus(
                 Instant.ofEpochMilli(Math.round(value.path(0).asDouble() * 1000)));
     }
 
-    /** As Go writes numbers. */
+    /** Parses a Go floating-point number. */
     static double number(String text) {
         return switch (text) {
             case "+Inf" -> Double.POSITIVE_INFINITY;
             case "-Inf" -> Double.NEGATIVE_INFINITY;
-            case "" -> Double.NaN; // of a histogram
+            case "" -> Double.NaN; // a histogram has no value
             default -> Double.parseDouble(text);
         };
     }

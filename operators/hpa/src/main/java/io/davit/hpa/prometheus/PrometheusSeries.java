@@ -6,14 +6,14 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 
-/** One value with its labels, as Prometheus has it. */
+/** A Prometheus sample with its labels. */
 record PrometheusSeries(Map<String, String> labels, double value, Instant at) {
 
     private static final Duration WINDOW = Duration.ofMinutes(1);
 
     private static final String NAME = "__name__";
 
-    /** Whether it is as it was measured, not calculated: then it may be old. */
+    /** Returns whether this is a raw sample, which may be stale, rather than a computed value. */
     boolean isStored() {
         return labels.containsKey(NAME);
     }
@@ -28,7 +28,7 @@ record PrometheusSeries(Map<String, String> labels, double value, Instant at) {
         return new PrometheusSeries(labels, value, time);
     }
 
-    /** Neither infinite nor none at all, as after a division by zero. */
+    /** Returns whether the value is finite. */
     boolean isNumber() {
         return Double.isFinite(value);
     }

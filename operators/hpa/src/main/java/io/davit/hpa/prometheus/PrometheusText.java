@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What a page has of one metric.
+ * The samples of one metric in the Prometheus text format.
  *
- * @param isCounter whether values only grow, so that their speed matters
+ * @param isCounter whether the metric is a counter, whose rate is used
  * @see <a href="https://prometheus.io/docs/instrumenting/exposition_formats/#text-based-format">Text-based format</a>
  */
 record PrometheusText(boolean isCounter, List<Value> values) {
@@ -47,7 +47,7 @@ record PrometheusText(boolean isCounter, List<Value> values) {
                 && " \t{".indexOf(line.charAt(metric.length())) >= 0;
     }
 
-    /** Reads a line from behind the metric's name. */
+    /** Parses the part of a line after the metric name. */
     private static final class Line {
 
         private final String text;
@@ -79,7 +79,7 @@ record PrometheusText(boolean isCounter, List<Value> values) {
             }
         }
 
-        /** {@code name="value"}, and the comma behind it. */
+        /** Parses {@code name="value"} and a trailing comma. */
         private void label(Map<String, String> labels) {
             int equals = text.indexOf('=', at);
             if (equals < 0) {

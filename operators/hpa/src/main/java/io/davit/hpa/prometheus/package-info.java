@@ -1,4 +1,4 @@
-/** Metrics without an adapter: from Prometheus, and from the pages that pods have for it. */
+/** Metrics without an adapter, from Prometheus or from the metrics endpoints of pods. */
 @NullMarked
 package io.davit.hpa.prometheus;
 

@@ -10,10 +10,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * How much there was to do, as one metric saw it: what all pods used together, or the value of an object for each of them.
+ * The load over time for one metric: the total usage of all pods, or the value of an object metric per pod.
  *
- * @param request of each pod, in thousandths; 0 where the target is not a percentage of it
- * @param points when it changed; until the next one it stayed as it was
+ * @param request the per-pod request in milli-units; 0 unless the target is a utilization
+ * @param points the changes in load, each of which holds until the next
  */
 public record Load(long request, List<Point> points) {
 
@@ -22,17 +22,19 @@ public record Load(long request, List<Point> points) {
     private static final int MOST = 240;
     private static final Duration APART = Duration.ofSeconds(30);
 
-    /** Changes by less than a fiftieth are none. */
+    /** Changes smaller than 1/50 are ignored. */
     private static final long NOTHING = 50;
 
     public Load {
         points = List.copyOf(points);
     }
 
-    /** @param milli in thousandths */
+    /**
+     * @param milli the value in milli-units
+     */
     public record Point(Instant at, long milli) {}
 
-    /** What a metric is called here. */
+    /** Returns the key that identifies a metric in a recording. */
     public static String id(MetricSpec spec) {
         return spec.getType() + "/"
                 + switch (String.valueOf(spec.getType())) {
@@ -57,7 +59,7 @@ public record Load(long request, List<Point> points) {
         };
     }
 
-    /** With what a metric has just said. */
+    /** Returns a copy with the metric's latest value. */
     public Load with(Answer.Asked answer, int replicas, Instant now) {
         long requested =
                 answer.requests().values().stream().mapToLong(Long::longValue).sum();

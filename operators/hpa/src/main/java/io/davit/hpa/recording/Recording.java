@@ -19,20 +19,23 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /**
- * The past of one autoscaler, which it keeps in an annotation of itself where its owner wants so. That is written together with its status, never
- * alone, and has at most a few kilobytes.
+ * The history of an HPA, optionally persisted in an annotation of a few kilobytes at most. It is only ever written
+ * together with the status.
  *
- * @param load by {@linkplain Load#id metric}
+ * @param load the load by {@linkplain Load#id metric}
  */
 public record Recording(History history, Map<String, Load> load) {
 
-    /** {@code "true"}: neither a rollout nor a missing metric may change the workload; the past is kept, too. */
+    /**
+     * If {@code "true"}, enables safe mode, in which neither a rollout nor a missing metric causes scaling. Implies
+     * recording.
+     */
     public static final String SAFE = "hpa.davit.io/safe";
 
-    /** {@code "true"}: the past is kept. */
+    /** If {@code "true"}, the history is recorded. */
     public static final String RECORD = "hpa.davit.io/record";
 
-    /** The past. */
+    /** The annotation that holds the history. */
     public static final String HISTORY = "hpa.davit.io/history";
 
     public static final Recording NONE = new Recording(History.NONE, Map.of());
@@ -44,9 +47,9 @@ public record Recording(History history, Map<String, Load> load) {
     }
 
     /**
-     * As it is written: pairs of seconds since 1970 and a number.
+     * The serialized form: pairs of epoch seconds and a value.
      *
-     * @param asked the last one was asked for until the end, whenever that was, and has the time 0
+     * @param asked the recommendations; the last has the time 0, because it held until the recording ended
      */
     private record Written(List<long[]> asked, List<long[]> changed, Map<String, WrittenLoad> load) {}
 
@@ -56,7 +59,7 @@ public record Recording(History history, Map<String, Load> load) {
         return isTrue(autoscaler, SAFE) ? Mode.SAFE : Mode.USUAL;
     }
 
-    /** Whether an autoscaler keeps its past. */
+    /** Returns whether recording is enabled for the HPA. */
     public static boolean isWanted(HorizontalPodAutoscaler autoscaler) {
         return isTrue(autoscaler, SAFE) || isTrue(autoscaler, RECORD);
     }
@@ -69,7 +72,7 @@ public record Recording(History history, Map<String, Load> load) {
         return Objects.requireNonNullElse(autoscaler.getMetadata().getAnnotations(), Map.of());
     }
 
-    /** What an autoscaler has kept; nothing if it is not readable. */
+    /** Reads the HPA's recording; empty if it cannot be parsed. */
     public static Recording of(HorizontalPodAutoscaler autoscaler, Instant now) {
         String text = annotations(autoscaler).get(HISTORY);
         if (text == null || !isWanted(autoscaler)) {
@@ -104,7 +107,7 @@ public record Recording(History history, Map<String, Load> load) {
         }
     }
 
-    /** With another decision. */
+    /** Returns a copy with the decision added. */
     public Recording with(DesiredReplicas decision, Instant now) {
         Map<String, Load> all = new HashMap<>();
         for (Answer answer : decision.answers()) {
@@ -119,7 +122,7 @@ public record Recording(History history, Map<String, Load> load) {
         return new Recording(changed, load);
     }
 
-    /** For the annotation. */
+    /** Returns the value of the annotation. */
     public String text() {
         List<long[]> asked = new ArrayList<>();
         history.recommendations()

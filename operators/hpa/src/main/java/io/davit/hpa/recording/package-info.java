@@ -1,4 +1,4 @@
-/** What autoscalers remember of their past, beyond a restart. */
+/** Persists the history of HPAs across restarts. */
 @NullMarked
 package io.davit.hpa.recording;
 

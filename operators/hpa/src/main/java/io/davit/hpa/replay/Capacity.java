@@ -9,15 +9,15 @@ import io.fabric8.kubernetes.api.model.autoscaling.v2.MetricTarget;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** How much one replica can do of what each metric measures, at its target. */
+/** Calculates the load that one replica handles at each metric's target. */
 final class Capacity {
 
     private Capacity() {}
 
     /**
-     * In thousandths, by {@linkplain Load#id metric}.
+     * Returns the capacity in milli-units, by {@linkplain Load#id metric}.
      *
-     * @param requests of each pod, by metric
+     * @param requests the per-pod request by metric
      */
     static Map<String, Long> of(HorizontalPodAutoscalerSpec spec, Map<String, Long> requests) {
         Map<String, Long> capacities = new LinkedHashMap<>();
@@ -33,7 +33,7 @@ final class Capacity {
         return capacities;
     }
 
-    /** Whether all replicas see the whole value, as they do a latency. */
+    /** Returns whether the value is not divided among the replicas, as with a latency. */
     static boolean isWhole(MetricSpec metric) {
         return Load.target(metric).getValue() != null;
     }

@@ -10,16 +10,16 @@ import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The same load with two specs.
+ * Compares the simulations of two specs under the same load.
  *
- * @param changed null where only the present spec was tried
+ * @param changed null if only the current spec was simulated
  */
 public record Comparison(Curve present, @Nullable Curve changed) {
 
     private static final int WIDTH = 96;
     private static final int HEIGHT = 14;
 
-    /** What the change would do, in one sentence. */
+    /** Summarizes the effect of the change in one sentence. */
     public String sentence() {
         if (changed == null) {
             return String.format(
@@ -52,7 +52,7 @@ public record Comparison(Curve present, @Nullable Curve changed) {
         return time.toSeconds() < 120 ? time.toSeconds() + " s" : time.toMinutes() + " min";
     }
 
-    /** Both curves in letters, over the load. */
+    /** Renders the load and both curves as an ASCII chart. */
     public String text() {
         double most = most();
         char[][] cells = new char[HEIGHT + 1][WIDTH];
@@ -104,7 +104,7 @@ public record Comparison(Curve present, @Nullable Curve changed) {
         }
     }
 
-    /** Both curves as a picture. */
+    /** Renders both curves as SVG. */
     public String svg() {
         double most = most();
         List<String> lines = new ArrayList<>();

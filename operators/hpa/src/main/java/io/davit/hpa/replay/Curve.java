@@ -4,13 +4,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
-/** How the replicas of a workload followed a load. */
+/** The simulated replica count of a workload over time. */
 public record Curve(List<Moment> moments) {
 
-    /** A change that is taken back so soon was for nothing. */
+    /** A change that is reverted within this time counts as flapping. */
     private static final Duration SOON = Duration.ofMinutes(5);
 
-    /** The capacity beyond its target that a workload has for a while. */
+    /** The factor by which a workload can briefly exceed its target. */
     private static final double RESERVE = 1.1;
 
     public Curve {
@@ -18,8 +18,8 @@ public record Curve(List<Moment> moments) {
     }
 
     /**
-     * @param load in replicas that would do their work exactly at the target
-     * @param ready how many there were
+     * @param load the number of replicas that would meet the target exactly
+     * @param ready the number of ready replicas
      */
     public record Moment(Instant at, double load, int ready, int replicas) {}
 
@@ -27,7 +27,7 @@ public record Curve(List<Moment> moments) {
         return Duration.between(moments.getFirst().at(), moments.getLast().at().plus(Simulation.PERIOD));
     }
 
-    /** How often a change was taken back within five minutes. */
+    /** Counts the changes that were reverted within five minutes. */
     public int flaps() {
         int flaps = 0;
         int direction = 0;
@@ -54,7 +54,7 @@ public record Curve(List<Moment> moments) {
         return moments.stream().mapToInt(Moment::replicas).sum() * Simulation.PERIOD.toSeconds() / 3600.0;
     }
 
-    /** How long fewer replicas were ready than the load needed. */
+    /** Returns the total time during which too few replicas were ready. */
     public Duration shortOfCapacity() {
         long moments = this.moments.stream()
                 .filter(each -> each.load() > each.ready() * RESERVE)

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.DoubleUnaryOperator;
 
-/** Loads that nobody has recorded: made up, or read from a table. */
+/** Generates synthetic loads and reads loads from CSV. */
 final class Loads {
 
     private static final Instant START = Instant.parse("2000-01-01T00:00:00Z");
@@ -26,10 +26,10 @@ final class Loads {
     private Loads() {}
 
     /**
-     * A load that takes the workload from its fewest to nearly its most replicas.
+     * Generates a load that ranges from the workload's minimum to nearly its maximum replicas.
      *
      * @param kind {@code steps}, {@code spike} or {@code daily}
-     * @param requests of each pod, by {@linkplain Load#id metric}
+     * @param requests the per-pod request by {@linkplain Load#id metric}
      */
     static Map<String, Load> generated(String kind, HorizontalPodAutoscalerSpec spec, Map<String, Long> requests) {
         double least = Math.max(1, Objects.requireNonNullElse(spec.getMinReplicas(), 1));
@@ -52,7 +52,7 @@ final class Loads {
         return new double[] {0, 0.5, 1, 0.5, 0}[(int) (minute / 24)];
     }
 
-    /** With a noise of a twentieth, which is the same each time. */
+    /** Samples a load function, adding 5% deterministic noise. */
     private static Map<String, Load> every(
             double minutes,
             DoubleUnaryOperator replicas,
@@ -72,9 +72,10 @@ final class Loads {
     }
 
     /**
-     * A table with a line for each change.
+     * Parses CSV with one line per change.
      *
-     * @param lines a time, or seconds since the start; then what all pods together use of each metric of the spec, as quantities such as {@code 1500m}
+     * @param lines each has a timestamp or seconds since the start, then the total usage for each metric of the spec,
+     *     as a quantity such as {@code 1500m}
      */
     static Map<String, Load> table(List<String> lines, HorizontalPodAutoscalerSpec spec, Map<String, Long> requests) {
         List<String> metrics = spec.getMetrics().stream().map(Load::id).toList();

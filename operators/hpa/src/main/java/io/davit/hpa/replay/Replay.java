@@ -21,12 +21,12 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Lets an autoscaler of a cluster follow a load, as it is and with changes of its spec. Nothing in the cluster changes. */
+/** Replays a load against an HPA, with its current spec and with changes. Does not modify the cluster. */
 public final class Replay {
 
     private static final Kind<HorizontalPodAutoscaler> AUTOSCALERS = Kind.of(HorizontalPodAutoscaler.class);
 
-    /** Loads that are made up, by name. */
+    /** The names of the synthetic loads. */
     public static final Set<String> MADE_UP = Set.of("steps", "spike", "daily");
 
     private final ApiClient api;
@@ -40,9 +40,9 @@ public final class Replay {
     }
 
     /**
-     * Compares.
+     * Compares the current spec with the changed one.
      *
-     * @param load {@code steps}, {@code spike}, {@code daily} or a file; null for what the autoscaler has recorded
+     * @param load {@code steps}, {@code spike}, {@code daily} or a file; null for the HPA's recorded load
      */
     public Comparison compare(HorizontalPodAutoscaler autoscaler, List<SpecChange> changes, @Nullable String load) {
         HorizontalPodAutoscaler changed = changes.isEmpty() ? null : changed(autoscaler, changes);
@@ -54,7 +54,7 @@ public final class Replay {
         return Simulation.run(autoscaler.getSpec(), Recording.mode(autoscaler), settings, loads);
     }
 
-    /** With the API server's defaults, and its refusal of what is not valid. */
+    /** Applies the changes, with the API server's defaulting and validation. */
     private HorizontalPodAutoscaler changed(HorizontalPodAutoscaler autoscaler, List<SpecChange> changes) {
         ObjectNode tree = api.tree(autoscaler);
         changes.forEach(change -> change.apply((ObjectNode) tree.path("spec")));

@@ -31,8 +31,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An autoscaler and its workload without a cluster. Each period it decides as the real one would; pods share the load evenly, and are ready half a
- * minute after they were asked for.
+ * Simulates an HPA and its workload with the real scaling algorithm. Pods share the load evenly and become ready 30
+ * seconds after creation.
  */
 final class Simulation {
 
@@ -58,7 +58,7 @@ final class Simulation {
         this.capacities = Capacity.of(spec, requests);
     }
 
-    /** A pod before and after it is ready. */
+    /** A simulated pod, in its starting and ready states. */
     private record Replica(String name, Instant ready, Pod starting, Pod running) {
 
         Pod pod(Instant now) {
@@ -70,7 +70,7 @@ final class Simulation {
         }
     }
 
-    /** Lets the workload follow a load, by {@linkplain Load#id metric}. */
+    /** Runs the simulation with the given load per {@linkplain Load#id metric}. */
     static Curve run(HorizontalPodAutoscalerSpec spec, Mode mode, Settings settings, Map<String, Load> loads) {
         return new Simulation(spec, mode, settings, loads).run();
     }
@@ -119,7 +119,7 @@ final class Simulation {
         return (int) replicas.stream().filter(each -> each.isReady(now)).count();
     }
 
-    /** In replicas at their target; of several metrics, the one that needs most. */
+    /** Returns the number of replicas needed to meet the target of the most demanding metric. */
     private double load(Instant now) {
         return capacities.entrySet().stream()
                 .mapToDouble(each -> total(each.getKey(), now) / (double) each.getValue())
@@ -142,7 +142,7 @@ final class Simulation {
         return points.isEmpty() ? 0 : points.get(Math.max(0, low - 1)).milli();
     }
 
-    /** The youngest go first. */
+    /** Scales the workload, removing the newest pods first. */
     private void resize(int wanted, Instant now) {
         while (replicas.size() > wanted) {
             replicas.removeLast();
@@ -196,7 +196,7 @@ final class Simulation {
                 .build();
     }
 
-    /** The load at one moment, as the pods that are ready share it. */
+    /** The metrics at one instant, with the load divided among the ready pods. */
     private final class Measured implements Metrics {
 
         private final Instant now;

@@ -12,9 +12,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A changed field of a spec.
+ * A change to one field of a spec.
  *
- * @param path names and indexes from the spec on
+ * @param path field names and indexes, relative to the spec
  */
 public record SpecChange(List<String> path, JsonNode value) {
 
@@ -45,7 +45,7 @@ public record SpecChange(List<String> path, JsonNode value) {
         }
     }
 
-    /** Changes the spec. Objects on the way are made where there are none. */
+    /** Applies the change, creating missing parent objects. */
     public void apply(ObjectNode spec) {
         JsonNode at = spec;
         List<String> way = new ArrayList<>(path);
@@ -66,7 +66,7 @@ public record SpecChange(List<String> path, JsonNode value) {
         }
     }
 
-    /** Of nothing, if it is a name. */
+    /** Parses a path segment as an array index. For a field name, the result is out of range. */
     private static int index(String step) {
         return Character.isDigit(step.charAt(0)) ? Integer.parseInt(step) : -1;
     }

@@ -1,4 +1,4 @@
-/** What an autoscaler would do, or would have done, with another spec. */
+/** Simulates how an HPA would behave with a different spec. */
 @NullMarked
 package io.davit.hpa.replay;
 

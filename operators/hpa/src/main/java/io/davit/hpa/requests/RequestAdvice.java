@@ -13,13 +13,15 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * What a container should request of a resource, from what it used: as much as it needed in nine tenths of the time, and a margin. What was long
- * ago counts for less.
+ * A recommended resource request: the 90th percentile of a container's usage plus a margin, with older samples weighted
+ * less.
  *
- * @param lower a request below this is too low
- * @param target what to request
- * @param upper a request above this is wasted
- * @see <a href="https://github.com/kubernetes/autoscaler/blob/master/vertical-pod-autoscaler/docs/components.md">Vertical Pod Autoscaler's recommender</a>
+ * @param lower the bound below which a request is too low
+ * @param target the recommended request
+ * @param upper the bound above which a request is wasteful
+ * @see <a
+ *     href="https://github.com/kubernetes/autoscaler/blob/master/vertical-pod-autoscaler/docs/components.md">Vertical
+ *     Pod Autoscaler's recommender</a>
  */
 public record RequestAdvice(Quantity lower, Quantity target, Quantity upper) {
 
@@ -29,16 +31,16 @@ public record RequestAdvice(Quantity lower, Quantity target, Quantity upper) {
     private static final double SAMPLES_OF_A_DAY = 1440;
     private static final long MEBI = 1024 * 1024;
 
-    /** What a pod gets at least: thousandths of a core, and bytes. */
+    /** The minimum recommendations per pod, in millicores and bytes. */
     private static final long LEAST_CPU = 25;
 
     private static final long LEAST_MEMORY = 250 * MEBI;
 
     /**
-     * For CPU.
+     * Recommends a CPU request.
      *
-     * @param used by one container, or by those of the same name in all pods of a workload
-     * @param containers of a pod, which share what a pod gets at least
+     * @param used the usage of one container, or of that container in all pods of a workload
+     * @param containers the number of containers in the pod, which share the per-pod minimum
      * @return empty without samples
      */
     public static Optional<RequestAdvice> cpu(Collection<Sample> used, int containers) {
@@ -46,7 +48,7 @@ public record RequestAdvice(Quantity lower, Quantity target, Quantity upper) {
                 .map(bounds -> new RequestAdvice(cpu(bounds.lower()), cpu(bounds.target()), cpu(bounds.upper())));
     }
 
-    /** The same for memory, of which the most that was used on each day counts. */
+    /** Recommends a memory request, based on daily peak usage. */
     public static Optional<RequestAdvice> memory(Collection<Sample> used, int containers) {
         Map<Long, Sample> peaks = used.stream()
                 .collect(Collectors.toMap(
@@ -71,7 +73,7 @@ public record RequestAdvice(Quantity lower, Quantity target, Quantity upper) {
                 Math.max(least, MARGIN * percentile(counted, 0.95) * (1 + 1 / confidence))));
     }
 
-    /** In days for which there is a sample a minute. */
+    /** Returns the amount of data in days, at one sample per minute. */
     private static double confidence(Collection<Sample> all) {
         List<Instant> times = all.stream().map(Sample::at).sorted().toList();
         double days =
@@ -79,7 +81,7 @@ public record RequestAdvice(Quantity lower, Quantity target, Quantity upper) {
         return Math.max(1 / SAMPLES_OF_A_DAY, Math.min(days, all.size() / SAMPLES_OF_A_DAY));
     }
 
-    /** The least value that this part of the time was enough. */
+    /** Returns the weighted percentile of the samples. */
     private static double percentile(Collection<Sample> samples, double part) {
         Instant last =
                 samples.stream().map(Sample::at).max(Comparator.naturalOrder()).orElseThrow();

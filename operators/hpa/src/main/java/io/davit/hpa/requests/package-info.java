@@ -1,4 +1,4 @@
-/** What containers should request. */
+/** Recommends resource requests for containers. */
 @NullMarked
 package io.davit.hpa.requests;
 

@@ -12,13 +12,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Which autoscalers scale which pods. */
+/** Tracks which HPAs select which pods, to detect overlapping selectors. */
 public final class Claims {
 
     private final Map<Key, LabelSelector> selectors = new HashMap<>();
     private final Map<String, Set<Key>> places = new HashMap<>();
 
-    /** Notes which pods an autoscaler has. */
+    /** Records an HPA's selector. */
     public synchronized void put(Key autoscaler, LabelSelector selector) {
         if (!selector.equals(selectors.get(autoscaler))) {
             remove(autoscaler);
@@ -42,7 +42,7 @@ public final class Claims {
         return SelectorKeys.ofSelector(String.valueOf(autoscaler.namespace()), selector.getMatchLabels());
     }
 
-    /** The autoscalers that have at least one of these pods, as {@code namespace/name}. */
+    /** Returns the HPAs that select any of these pods, as {@code namespace/name}. */
     public synchronized List<String> of(List<Pod> pods) {
         Set<String> found = new TreeSet<>();
         for (Pod pod : pods) {

@@ -14,24 +14,26 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * The scale of a workload.
+ * The {@code scale} subresource of an HPA's target.
  *
- * @param path where it is read and written
+ * @param path the API path of the subresource
  */
 public record Target(String path, Scale scale) {
 
     private static final String JSON = "application/json";
 
-    /** Finds pods, and who else scales them. */
+    /** Finds pods and the HPAs that select them. */
     public interface Pods {
 
         List<Pod> selected(LabelSelector selector);
 
-        /** All autoscalers of these pods, as {@code namespace/name}. */
+        /** Returns the HPAs that select these pods, as {@code namespace/name}. */
         List<String> autoscalers(List<Pod> pods);
     }
 
-    /** @throws KubernetesClientException when there is no such thing, or nothing to scale */
+    /**
+     * @throws KubernetesClientException if the target does not exist or is not scalable
+     */
     public static Target read(ApiClient api, Plurals plurals, HorizontalPodAutoscaler autoscaler) {
         CrossVersionObjectReference target = autoscaler.getSpec().getScaleTargetRef();
         String path = plurals.path(
@@ -43,7 +45,7 @@ public record Target(String path, Scale scale) {
         return new Target(path, api.read(path, JSON, Scale.class));
     }
 
-    /** How many replicas it shall have. */
+    /** Returns the desired replica count. */
     public int replicas() {
         return Objects.requireNonNullElse(scale.getSpec().getReplicas(), 0);
     }
@@ -54,7 +56,7 @@ public record Target(String path, Scale scale) {
                 : Objects.requireNonNullElse(scale.getStatus().getReplicas(), 0);
     }
 
-    /** Empty if it has none. */
+    /** Returns the pod selector; empty if there is none. */
     public String selector() {
         return scale.getStatus() == null
                 ? ""
@@ -87,7 +89,7 @@ public record Target(String path, Scale scale) {
         return scale.getMetadata().getNamespace();
     }
 
-    /** Gives it another number of replicas. */
+    /** Updates the replica count. */
     public void scale(ApiClient api, int replicas) {
         scale.getSpec().setReplicas(replicas);
         api.tell("PUT", path, JSON, scale);

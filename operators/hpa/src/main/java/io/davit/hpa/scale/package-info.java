@@ -1,4 +1,4 @@
-/** What autoscalers scale. */
+/** Reads and updates the scale targets of HPAs. */
 @NullMarked
 package io.davit.hpa.scale;
 

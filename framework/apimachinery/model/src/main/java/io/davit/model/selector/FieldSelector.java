@@ -6,14 +6,14 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /**
- * Conditions on fields that must all hold: {@code metadata.name=x,spec.nodeName!=y}. Immutable. Which fields can be selected is
- * the kind's to say.
+ * An immutable field selector, such as {@code metadata.name=x,spec.nodeName!=y}. All terms must match. Each kind
+ * defines its selectable fields.
  *
  * @see <a href="https://kubernetes.io/docs/concepts/overview/working-with-objects/field-selectors/">Field selectors</a>
  */
 public final class FieldSelector {
 
-    /** One condition: a field has a value, or has not. */
+    /** An equality or inequality term. */
     public record Term(String field, boolean equal, String value) {
 
         public boolean matches(String actual) {
@@ -69,7 +69,7 @@ public final class FieldSelector {
         return of(terms);
     }
 
-    /** {@code value} answers the text of a field; absent ones are empty. */
+    /** Returns whether all terms match. {@code value} returns a field's value, or an empty string if it is absent. */
     public boolean matches(UnaryOperator<String> value) {
         for (Term term : terms) {
             if (!term.matches(value.apply(term.field()))) {

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** Reads the grammar of the {@code labelSelector} parameter; its complaints say what was found and what was expected. */
+/** Parses the {@code labelSelector} parameter. Its errors say what was found and what was expected. */
 final class LabelSelectorParser {
 
     private final List<Token> tokens;

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /** One condition of a label selector. */
 public record Requirement(String key, Operator operator, List<String> values) {
 
-    /** What is asked of a label. */
+    /** The operator of a requirement. */
     public enum Operator {
         IN("in"),
         NOT_IN("notin"),
@@ -46,7 +46,7 @@ public record Requirement(String key, Operator operator, List<String> values) {
         };
     }
 
-    /** Labels that are no integers are neither greater nor less. */
+    /** A label value that is not an integer is neither greater nor less. */
     private boolean compares(@Nullable String label, int sign) {
         if (label == null) {
             return false;
