@@ -37,57 +37,59 @@ public class Backup extends CustomResource<Backup.Spec, Backup.Status> implement
             value = "has(self.source) || has(self.sources)",
             message = "say what to back up: a namespace in source, or anything in sources")
     public record Spec(
-            @PrinterColumn @JsonPropertyDescription("The namespace whose objects are backed up.") @Nullable
+            @PrinterColumn
+            @JsonPropertyDescription("The namespace to back up. Shorthand for an entry in sources with that namespace.")
+            @Nullable
             String source,
 
             @Size(min = 1, max = 100)
-            @JsonPropertyDescription(
-                    "What is backed up, in the long form: namespaces, selected objects, the whole cluster, volumes, databases.")
+            @JsonPropertyDescription("What to back up: namespaces, selected objects, the whole cluster, volumes or the"
+                    + " output of commands.")
             @Nullable
             List<Source> sources,
 
             @PrinterColumn
             @JsonPropertyDescription(
-                    "When runs start, as a cron expression such as \"0 3 * * *\". Without it, they are started by hand.")
+                    "The schedule in cron format, such as \"0 3 * * *\". If omitted, create BackupRuns manually.")
             @Nullable
             String schedule,
 
-            @JsonPropertyDescription("The time zone of the schedule, such as Europe/Berlin. The default is UTC.")
-            @Nullable
+            @JsonPropertyDescription("The time zone of the schedule, such as Europe/Berlin. Defaults to UTC.") @Nullable
             String timeZone,
 
-            @Default("false") @JsonPropertyDescription("No runs are started while this is true.")
+            @Default("false") @JsonPropertyDescription("If true, no scheduled runs are started.")
             boolean suspend,
 
             @Default("Forbid")
-            @JsonPropertyDescription("When it is time while another run goes on: Allow starts the new one beside it,"
-                    + " Forbid skips it, Replace ends the old one.")
+            @JsonPropertyDescription("How to treat a run that is due while another is in progress: Allow runs them"
+                    + " concurrently, Forbid skips the new run, and Replace cancels the old one.")
             ConcurrencyPolicy concurrencyPolicy,
 
             @PositiveOrZero
-            @JsonPropertyDescription(
-                    "How late a run may start, in seconds. A run that is later counts as missed. There is no limit by default.")
+            @JsonPropertyDescription("The deadline in seconds for starting a run after its scheduled time. A later run"
+                    + " counts as missed. Defaults to no deadline.")
             @Nullable
             Long startingDeadlineSeconds,
 
             @PrinterColumn
             @Positive
-            @JsonPropertyDescription(
-                    "How many verified runs are kept, the newest ones. Without retention and gfs, all are.")
+            @JsonPropertyDescription("The number of most recent verified runs to keep. If neither retention nor gfs is"
+                    + " set, all runs are kept.")
             @Nullable
             Integer retention,
 
-            @JsonPropertyDescription(
-                    "Keeps one verified run for each of these periods, beside those that retention keeps.")
+            @JsonPropertyDescription("Grandfather-father-son retention: keeps one verified run per period, in addition"
+                    + " to the runs that retention keeps.")
             @Nullable
             Gfs gfs,
 
-            @JsonPropertyDescription("The BackupLocation in this namespace that the copies go to."
-                    + " By default it is the operator's own.")
+            @JsonPropertyDescription("The BackupLocation in this namespace that stores the backups. Defaults to the"
+                    + " operator's default location.")
             @Nullable
             LocalObjectReference locationRef,
 
-            @JsonPropertyDescription("Applies retention also to the runs of other clusters, which are kept otherwise.")
+            @JsonPropertyDescription("Extends retention to runs that other clusters wrote to the location. By default,"
+                    + " those runs are never deleted.")
             @Nullable
             Takeover takeover) {
 
@@ -123,10 +125,17 @@ public class Backup extends CustomResource<Backup.Spec, Backup.Status> implement
             value = "self.daily + self.weekly + self.monthly + self.yearly > 0",
             message = "say for how many days, weeks, months or years one run is kept")
     public record Gfs(
-            @Default("0") @PositiveOrZero int daily,
-            @Default("0") @PositiveOrZero int weekly,
-            @Default("0") @PositiveOrZero int monthly,
-            @Default("0") @PositiveOrZero int yearly) {}
+            @Default("0") @PositiveOrZero @JsonPropertyDescription("The number of days for which one run is kept.")
+            int daily,
+
+            @Default("0") @PositiveOrZero @JsonPropertyDescription("The number of weeks for which one run is kept.")
+            int weekly,
+
+            @Default("0") @PositiveOrZero @JsonPropertyDescription("The number of months for which one run is kept.")
+            int monthly,
+
+            @Default("0") @PositiveOrZero @JsonPropertyDescription("The number of years for which one run is kept.")
+            int yearly) {}
 
     /**
      * A backup source: application data if {@code volume} or {@code command} is set, API objects otherwise.
@@ -138,42 +147,48 @@ public class Backup extends CustomResource<Backup.Spec, Backup.Status> implement
                     + " && (!has(self.volume) && !has(self.command) || !has(self.namespaces) && !self.cluster)",
             message = "is either objects, a volume or a command: begin each with a dash of its own")
     public record Source(
-            @JsonPropertyDescription("Namespaces whose objects are backed up, and the namespaces themselves."
-                    + " By default it is the Backup's own, unless cluster is true.")
+            @JsonPropertyDescription("The namespaces to back up, including the Namespace objects. Defaults to the"
+                    + " Backup's namespace, unless cluster is true.")
             @Nullable
             List<@NotBlank String> namespaces,
 
-            @Default("false") @JsonPropertyDescription("Backs up all namespaces and what is in none.")
+            @Default("false")
+            @JsonPropertyDescription("If true, backs up all namespaces and all cluster-scoped objects.")
             boolean cluster,
 
-            @JsonPropertyDescription("Only objects with these labels.")
+            @JsonPropertyDescription("A label selector that restricts the objects to back up.")
             io.fabric8.kubernetes.api.model.@Nullable LabelSelector selector,
 
-            @JsonPropertyDescription("Only these resources, such as deployments.apps, secrets or *.example.com."
-                    + " By default it is all but those that a cluster makes anew: Events, Leases, Nodes,"
-                    + " endpoints of Services, requests for certificates, and the runs of backups.")
+            @JsonPropertyDescription("The resources to back up, such as deployments.apps, secrets or *.example.com."
+                    + " Defaults to all except those that a cluster regenerates: Events, Leases, Nodes,"
+                    + " Service endpoints, certificate signing requests and BackupRuns.")
             @Nullable
             List<@NotBlank String> resources,
 
-            @JsonPropertyDescription("All resources but these.") @Nullable
+            @JsonPropertyDescription("The resources to exclude, in the same format as resources.") @Nullable
             List<@NotBlank String> excludedResources,
 
-            @JsonPropertyDescription("The files or a snapshot of a PersistentVolumeClaim.") @Nullable
+            @JsonPropertyDescription("Backs up a PersistentVolumeClaim, as a volume snapshot or by copying its files.")
+            @Nullable
             Volume volume,
 
-            @JsonPropertyDescription("What a command in a container writes, such as the dump of a database.") @Nullable
+            @JsonPropertyDescription(
+                    "Backs up the output of a command that runs in a container, such as a database dump.")
+            @Nullable
             Command command) {}
 
     public record Volume(
-            @JsonPropertyDescription("By default the Backup's own namespace.") @Nullable
+            @JsonPropertyDescription("The namespace of the PersistentVolumeClaim. Defaults to the Backup's namespace.")
+            @Nullable
             String namespace,
 
-            @NotBlank @JsonPropertyDescription("The PersistentVolumeClaim's name.")
+            @NotBlank @JsonPropertyDescription("The name of the PersistentVolumeClaim.")
             String claimName,
 
             @Default("docker.io/library/busybox:1.37")
-            @JsonPropertyDescription("The image of the pod that reads and writes the files. It needs sh, sleep and tar."
-                    + " The default value selects the operator's data mover image, if one is configured.")
+            @JsonPropertyDescription("The image of the data mover pod, which reads and writes the files. It must"
+                    + " provide sh, sleep and tar. The default value selects the operator's data mover"
+                    + " image, if one is configured.")
             String image) {}
 
     /** A pair of dump and restore commands that run in an existing pod or a temporary one. */
@@ -183,48 +198,54 @@ public class Backup extends CustomResource<Backup.Spec, Backup.Status> implement
     public record Command(
             @NotBlank
             @Pattern(regexp = "[^/]+")
-            @JsonPropertyDescription("What it is called in the backup, without a slash.")
+            @JsonPropertyDescription(
+                    "The name under which the output is stored in the backup. Must not contain a slash.")
             String name,
 
-            @JsonPropertyDescription("By default the Backup's own namespace.") @Nullable
+            @JsonPropertyDescription("The namespace of the pod. Defaults to the Backup's namespace.") @Nullable
             String namespace,
 
-            @JsonPropertyDescription("Finds the pod that the commands run in: the first one that is ready.")
+            @JsonPropertyDescription("Selects an existing pod to run the commands in. The first ready pod is used."
+                    + " Mutually exclusive with image.")
             io.fabric8.kubernetes.api.model.@Nullable LabelSelector podSelector,
 
-            @JsonPropertyDescription("The container in that pod. By default the first one.") @Nullable
+            @JsonPropertyDescription("The container in the selected pod. Defaults to the first container.") @Nullable
             String container,
 
-            @JsonPropertyDescription("The image of a pod that is started for the commands, and deleted after them.")
+            @JsonPropertyDescription("The image of a temporary pod that is created to run the commands. Mutually"
+                    + " exclusive with podSelector.")
             @Nullable
             String image,
 
-            @JsonPropertyDescription("The environment of that pod's container.") @Nullable
+            @JsonPropertyDescription("Environment variables for the container of the temporary pod.") @Nullable
             List<io.fabric8.kubernetes.api.model.EnvVar> env,
 
-            @NotEmpty @JsonPropertyDescription("Writes the data to its standard output, such as [pg_dump, -Fc, shop].")
+            @NotEmpty
+            @JsonPropertyDescription(
+                    "The command that writes the data to standard output, such as [pg_dump, -Fc, shop].")
             List<String> dump,
 
-            @JsonPropertyDescription("Reads the data from its standard input, such as [pg_restore, -d, shop].")
+            @JsonPropertyDescription("The command that reads the data from standard input during a restore, such as"
+                    + " [pg_restore, -d, shop].")
             @Nullable
             List<String> restore) {}
 
     public record Status(
             @PrinterColumn(name = "Last Verified")
-            @JsonPropertyDescription(
-                    "When the newest verified run was started. Files in Git have no test: there it is the newest run.")
+            @JsonPropertyDescription("The start time of the latest verified run. For a Git location, where runs are"
+                    + " not verified, that of the latest run.")
             @Nullable
             Instant lastVerifiedTime,
 
-            @JsonPropertyDescription("When a run was due last.") @Nullable
+            @JsonPropertyDescription("The last time a run was due.") @Nullable
             Instant lastScheduleTime,
 
-            @JsonPropertyDescription("When the next run is due.") @Nullable
+            @JsonPropertyDescription("The next time a run is due.") @Nullable
             Instant nextScheduleTime,
 
-            @JsonPropertyDescription("BackupRuns that are verified.")
+            @JsonPropertyDescription("The number of verified BackupRuns.")
             int runs,
 
-            @JsonPropertyDescription("Runs that were due and did not start in time.")
+            @JsonPropertyDescription("The number of scheduled runs that did not start in time.")
             long missedRuns) {}
 }

@@ -24,20 +24,21 @@ public class BackupLocation extends CustomResource<BackupLocation.Spec, BackupLo
             value = "!has(self.git) || !has(self.readOnly) || !self.readOnly",
             message = "a Git location cannot be read-only, because nothing is restored from it")
     public record Spec(
-            @JsonPropertyDescription(
-                    "A directory below the one that the operator keeps backups in, such as a mounted volume.")
+            @JsonPropertyDescription("Stores backups in a subdirectory of the operator's backup directory, which is"
+                    + " typically a mounted volume.")
             @Nullable
             Directory directory,
 
-            @JsonPropertyDescription("A bucket of Amazon S3 or of another server with its API.") @Nullable
+            @JsonPropertyDescription("Stores backups in a bucket of Amazon S3 or an S3-compatible server.") @Nullable
             S3 s3,
 
-            @JsonPropertyDescription("A Git repository that gets objects as plain YAML files. Secrets are left out.")
+            @JsonPropertyDescription("Exports objects to a Git repository as plain YAML files. Secrets are omitted.")
             @Nullable
             Git git,
 
-            @JsonPropertyDescription("What copies are encrypted with. By default the operator makes a key"
-                    + " and keeps it in the Secret davit-backup-key of this namespace: save it elsewhere, too.")
+            @JsonPropertyDescription("The key that encrypts the backups. By default, the operator generates a key and"
+                    + " stores it in the Secret davit-backup-key in this namespace. Keep a copy of that"
+                    + " Secret outside the cluster.")
             @Nullable
             Encryption encryption,
 
@@ -53,33 +54,34 @@ public class BackupLocation extends CustomResource<BackupLocation.Spec, BackupLo
     }
 
     public record Directory(
-            @NotBlank @JsonPropertyDescription("Relative, such as team-a.")
+            @NotBlank @JsonPropertyDescription("The path relative to the operator's backup directory, such as team-a.")
             String path) {}
 
     public record S3(
-            @NotBlank String bucket,
+            @NotBlank @JsonPropertyDescription("The name of the bucket.")
+            String bucket,
 
-            @JsonPropertyDescription("The beginning of all names in the bucket, such as clusters/west.") @Nullable
+            @JsonPropertyDescription("The prefix of all object keys in the bucket, such as clusters/west.") @Nullable
             String prefix,
 
             @PrinterColumn
-            @JsonPropertyDescription("The server's address. By default it is that of Amazon's region.")
+            @JsonPropertyDescription("The URL of the S3 server. Defaults to the Amazon S3 endpoint of the region.")
             @Nullable
             String endpoint,
 
-            @JsonPropertyDescription("By default us-east-1.") @Nullable
+            @JsonPropertyDescription("The region of the bucket. Defaults to us-east-1.") @Nullable
             String region,
 
-            @JsonPropertyDescription("A Secret with accessKeyId, secretAccessKey and optionally sessionToken."
-                    + " By default credentials come from the operator's environment.")
+            @JsonPropertyDescription("A Secret in this namespace with the keys accessKeyId, secretAccessKey and"
+                    + " optionally sessionToken. Defaults to the credentials in the operator's" + " environment.")
             @Nullable
             LocalObjectReference secretRef,
 
-            @JsonPropertyDescription("The certificates that the server's is trusted by, as PEM.") @Nullable
+            @JsonPropertyDescription("PEM-encoded CA certificates used to verify the server's certificate.") @Nullable
             String caBundle,
 
-            @JsonPropertyDescription("Whether the bucket is part of the URL's path instead of its host name."
-                    + " The default is true with an endpoint, and false without.")
+            @JsonPropertyDescription("Whether to use path-style instead of virtual-hosted-style URLs. Defaults to true"
+                    + " if endpoint is set, and to false otherwise.")
             @Nullable
             Boolean forcePathStyle) {
 
@@ -96,37 +98,44 @@ public class BackupLocation extends CustomResource<BackupLocation.Spec, BackupLo
     }
 
     public record Git(
-            @NotBlank @JsonPropertyDescription("Such as https://git.example.com/ops/cluster.git.")
+            @NotBlank
+            @JsonPropertyDescription("The URL of the repository, such as https://git.example.com/ops/cluster.git.")
             String url,
 
-            @Default("main") String branch,
+            @Default("main") @JsonPropertyDescription("The branch to push to.")
+            String branch,
 
-            @JsonPropertyDescription("The folder in the repository that gets the files.") @Nullable
+            @JsonPropertyDescription("The directory in the repository to write the files to. Defaults to the root.")
+            @Nullable
             String path,
 
-            @JsonPropertyDescription("A Secret with username and password, or a token as password.") @Nullable
+            @JsonPropertyDescription("A Secret in this namespace with the keys username and password. The password can"
+                    + " be an access token.")
+            @Nullable
             LocalObjectReference secretRef) {}
 
     @ValidationRule(
             value = "has(self.secretRef) != has(self.kms)",
             message = "say where the key is: in a Secret or in a key management service")
     public record Encryption(
-            @JsonPropertyDescription(
-                    "A Secret with key, 32 random bytes, or with password, any text of 12 characters or more.")
+            @JsonPropertyDescription("A Secret in this namespace that contains either key (32 random bytes) or"
+                    + " password (at least 12 characters). Mutually exclusive with kms.")
             @Nullable
             LocalObjectReference secretRef,
 
-            @JsonPropertyDescription("A plugin for Kubernetes' KMS v2 API.") @Nullable
+            @JsonPropertyDescription("A key management service, accessed through a Kubernetes KMS v2 plugin. Mutually"
+                    + " exclusive with secretRef.")
+            @Nullable
             Kms kms) {}
 
     public record Kms(
-            @NotBlank @JsonPropertyDescription("Its socket, such as unix:///run/kms.sock.")
+            @NotBlank @JsonPropertyDescription("The socket of the KMS plugin, such as unix:///run/kms.sock.")
             String endpoint) {}
 
     public record Status(
-            @JsonPropertyDescription("The size of everything in the location, in bytes.") @Nullable
+            @JsonPropertyDescription("The total size of the data in the location, in bytes.") @Nullable
             Long storedBytes,
 
-            @JsonPropertyDescription("Runs that are there, of all Backups.") @Nullable
+            @JsonPropertyDescription("The number of runs in the location, across all Backups.") @Nullable
             Integer runs) {}
 }

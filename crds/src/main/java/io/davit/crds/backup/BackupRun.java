@@ -24,62 +24,65 @@ public class BackupRun extends CustomResource<BackupRun.Spec, BackupRun.Status> 
 
     @ValidationRule(value = "has(self.backupRef.name)", message = "name the Backup in backupRef.name")
     public record Spec(
-            @NotNull @JsonPropertyDescription("The Backup in this namespace that it is a run of.")
+            @NotNull @JsonPropertyDescription("The Backup in this namespace that this run belongs to.")
             LocalObjectReference backupRef,
 
-            @JsonPropertyDescription("When it was due, if a schedule started it.") @Nullable
+            @JsonPropertyDescription("The time the run was due. Set only for scheduled runs.") @Nullable
             Instant scheduledTime) {}
 
     public record Status(
             @PrinterColumn(name = "Progress")
-            @JsonPropertyDescription("What it does now, or what became of it.")
+            @JsonPropertyDescription("A human-readable description of the current step or the result.")
             @Nullable
             String progress,
 
-            @JsonPropertyDescription("When it started.") @Nullable
+            @JsonPropertyDescription("The time the run started.") @Nullable
             Instant startTime,
 
-            @JsonPropertyDescription("When the copy was complete, and restored for a test.") @Nullable
+            @JsonPropertyDescription("The time the run completed, including verification.") @Nullable
             Instant completionTime,
 
-            @PrinterColumn @JsonPropertyDescription("How many objects it has.") @Nullable
+            @PrinterColumn @JsonPropertyDescription("The number of objects backed up.") @Nullable
             Long objects,
 
-            @JsonPropertyDescription("The size of everything in it, in bytes.") @Nullable
+            @JsonPropertyDescription("The size of the backed-up data in bytes, before deduplication and compression.")
+            @Nullable
             Long bytes,
 
-            @JsonPropertyDescription("By how many bytes the location has grown.") @Nullable
+            @JsonPropertyDescription("The number of bytes that this run added to the location.") @Nullable
             Long storedBytes,
 
-            @JsonPropertyDescription("The revision of the cluster that all objects are from, if they are from one.")
+            @JsonPropertyDescription(
+                    "The resource version at which all objects were read. Unset if they were read at different ones.")
             @Nullable
             String revision,
 
-            @JsonPropertyDescription("The distance between the oldest and the newest revision that objects are from.")
+            @JsonPropertyDescription(
+                    "The difference between the highest and the lowest resource version at which objects were read.")
             @Nullable
             Long skew,
 
-            @JsonPropertyDescription("What became of restoring the copy for a test.") @Nullable
+            @JsonPropertyDescription("The result of verifying the backup with a test restore.") @Nullable
             Verification verification,
 
-            @JsonPropertyDescription("Why there is no copy, if it was given up.") @Nullable
+            @JsonPropertyDescription("The cause of the failure, if the run failed permanently.") @Nullable
             Failure failure,
 
-            @JsonPropertyDescription(
-                    "How many objects could not be recreated during verification. The others can be restored.")
+            @JsonPropertyDescription("The number of objects that could not be recreated during verification. All other"
+                    + " objects can be restored.")
             @Nullable
             Long unrestorable,
 
-            @JsonPropertyDescription("The first hundred of them.") @Nullable
+            @JsonPropertyDescription("The first 100 objects that could not be recreated during verification.") @Nullable
             List<UnrestorableObject> unrestorableObjects,
 
             @JsonPropertyDescription(
-                    "How often the operator stopped while it worked on the run. The third time fails the run.")
+                    "The number of times the operator restarted during the run. The third restart fails the run.")
             @Nullable
             Integer restarts,
 
-            @JsonPropertyDescription(
-                    "Resources that were unavailable. The run is partial, and never expires a complete one.")
+            @JsonPropertyDescription("Resources that were unavailable during the run. Such a run is partial and never"
+                    + " causes a complete run to expire.")
             @Nullable
             List<MissingResource> missing) {
 
@@ -164,28 +167,31 @@ public class BackupRun extends CustomResource<BackupRun.Spec, BackupRun.Status> 
     }
 
     public record MissingResource(
-            @JsonPropertyDescription("Such as certificates.example.com, or *.example.com for a whole API group.")
+            @JsonPropertyDescription(
+                    "The resource, such as certificates.example.com, or *.example.com for a whole API group.")
             String resource,
 
-            @JsonPropertyDescription("Why it could not be read.")
+            @JsonPropertyDescription("The reason the resource could not be read.")
             String cause) {}
 
     public record UnrestorableObject(
-            @JsonPropertyDescription("Such as deployments.apps/shop/web.")
+            @JsonPropertyDescription(
+                    "The resource, namespace and name of the object, such as deployments.apps/shop/web.")
             String object,
 
-            @JsonPropertyDescription("Why it was rejected, or the fields that differ.")
+            @JsonPropertyDescription("The reason the object was rejected, or the fields that differ.")
             String cause) {}
 
     public record Verification(
-            @JsonPropertyDescription("When it ended.") Instant time,
+            @JsonPropertyDescription("The time verification finished.")
+            Instant time,
 
-            @JsonPropertyDescription("Whether everything was as it had been.")
+            @JsonPropertyDescription("Whether verification succeeded.")
             boolean passed,
 
-            @JsonPropertyDescription("How many objects and streams were compared.")
+            @JsonPropertyDescription("The number of objects and data streams that were compared.")
             long compared,
 
-            @JsonPropertyDescription("What differed, or what was compared.")
+            @JsonPropertyDescription("A summary of what was compared, or of the differences found.")
             String message) {}
 }

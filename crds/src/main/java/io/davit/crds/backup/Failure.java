@@ -5,9 +5,10 @@ import java.time.Instant;
 
 /** The cause of a permanent failure. */
 public record Failure(
-        @JsonPropertyDescription("When it was given up.") Instant time,
+        @JsonPropertyDescription("The time of the failure.") Instant time,
 
-        @JsonPropertyDescription("In one word, such as NoSpace.")
+        @JsonPropertyDescription("A machine-readable CamelCase reason, such as NoSpace.")
         String reason,
 
-        @JsonPropertyDescription("In a sentence.") String message) {}
+        @JsonPropertyDescription("A human-readable description of the failure.")
+        String message) {}

@@ -31,95 +31,103 @@ public class Restore extends CustomResource<Restore.Spec, Restore.Status> implem
     public record Spec(
             @PrinterColumn
             @NotBlank
-            @JsonPropertyDescription(
-                    "The Backup's name, which need not exist any more. One of another namespace is named namespace/name.")
+            @JsonPropertyDescription("The name of the Backup to restore from, or namespace/name for a Backup of"
+                    + " another namespace. The Backup object does not have to exist.")
             String backup,
 
-            @JsonPropertyDescription("The BackupRun's name. By default it is the newest verified run.") @Nullable
+            @JsonPropertyDescription("The name of the BackupRun to restore. Defaults to the latest verified run.")
+            @Nullable
             String run,
 
-            @JsonPropertyDescription(
-                    "The BackupLocation in this namespace that has the copy. By default it is the operator's own.")
+            @JsonPropertyDescription("The BackupLocation in this namespace that stores the backup. Defaults to the"
+                    + " operator's default location.")
             @Nullable
             LocalObjectReference locationRef,
 
-            @JsonPropertyDescription("Only what was in these namespaces.") @Nullable
+            @JsonPropertyDescription(
+                    "The namespaces to restore, by their names in the backup. Defaults to everything in the backup.")
+            @Nullable
             List<@NotBlank String> namespaces,
 
-            @JsonPropertyDescription("Namespaces to restore into, by those that the objects were in.") @Nullable
+            @JsonPropertyDescription("Maps namespaces in the backup to the namespaces to restore them into.") @Nullable
             Map<String, String> namespaceMapping,
 
-            @JsonPropertyDescription("Only objects with these labels.") @Nullable
+            @JsonPropertyDescription("A label selector that restricts the objects to restore.") @Nullable
             LabelSelector selector,
 
-            @JsonPropertyDescription("Only these resources, such as deployments.apps, secrets or *.example.com."
-                    + " The files of volumes are called volumes here, and what commands have written commands.")
+            @JsonPropertyDescription("The resources to restore, such as deployments.apps, secrets or *.example.com."
+                    + " Use volumes for volume data and commands for the output of commands. Defaults to" + " all.")
             @Nullable
             List<@NotBlank String> resources,
 
-            @JsonPropertyDescription("All resources but these.") @Nullable
+            @JsonPropertyDescription("The resources to exclude, in the same format as resources.") @Nullable
             List<@NotBlank String> excludedResources,
 
             @Default("Skip")
-            @JsonPropertyDescription(
-                    "What happens to an object that is there and differs: Skip leaves it,"
-                            + " Update makes it as it was, Recreate deletes it first, Fail ends the restore before anything is changed."
-                            + " Namespaces, volumes, claims, definitions, accounts and roles are never deleted; a claim that is there keeps its files.")
+            @JsonPropertyDescription("How to treat an existing object that differs from the backup: Skip leaves it,"
+                    + " Update overwrites it, Recreate deletes and recreates it, and Fail aborts the"
+                    + " restore before anything is changed. Namespaces, PVs, PVCs, CRDs, service"
+                    + " accounts and RBAC objects are never deleted, and an existing PVC keeps its" + " files.")
             ConflictPolicy conflictPolicy,
 
-            @JsonPropertyDescription("Other policies for some resources, such as deployments.apps."
-                    + " With volumes: Recreate the files of claims that are there are replaced,"
-                    + " with commands: Update data are restored into pods that were there before.")
+            @JsonPropertyDescription("Overrides conflictPolicy per resource, such as deployments.apps. {volumes:"
+                    + " Recreate} replaces the files of existing PVCs. {commands: Update} runs restore"
+                    + " commands in pods that existed before the restore.")
             @Nullable
             Map<String, ConflictPolicy> conflictPolicies,
 
-            @JsonPropertyDescription("Resources whose status is restored too, such as certificates.example.com.")
+            @JsonPropertyDescription("The resources whose status is also restored, such as certificates.example.com.")
             @Nullable
             List<@NotBlank String> statusOf,
 
-            @Default("false") @JsonPropertyDescription("Changes nothing; the status shows what would be changed.")
+            @Default("false")
+            @JsonPropertyDescription("If true, nothing is changed, and the status reports what would be changed.")
             boolean dryRun) {}
 
     public record Status(
             @PrinterColumn(name = "Progress")
-            @JsonPropertyDescription("What it does now, or what became of it.")
+            @JsonPropertyDescription("A human-readable description of the current step or the result.")
             @Nullable
             String progress,
 
-            @JsonPropertyDescription("The BackupRun that is restored.") @Nullable
+            @JsonPropertyDescription("The name of the BackupRun being restored.") @Nullable
             String run,
 
-            @JsonPropertyDescription("How many objects are to be restored.") @Nullable
+            @JsonPropertyDescription("The number of objects to restore.") @Nullable
             Long total,
 
-            @JsonPropertyDescription("How many of them were made.") @Nullable
+            @JsonPropertyDescription("The number of objects created.") @Nullable
             Long created,
 
-            @JsonPropertyDescription("How many were changed or made again.") @Nullable
+            @JsonPropertyDescription("The number of objects updated or recreated.") @Nullable
             Long updated,
 
-            @JsonPropertyDescription("How many were there already, or are never restored.") @Nullable
+            @JsonPropertyDescription(
+                    "The number of objects skipped because they already existed or are never restored.")
+            @Nullable
             Long skipped,
 
-            @JsonPropertyDescription("How many could not be restored.") @Nullable
+            @JsonPropertyDescription("The number of objects that could not be restored.") @Nullable
             Long failed,
 
-            @JsonPropertyDescription("What is changed, or would be, and what failed: the first hundred.") @Nullable
+            @JsonPropertyDescription(
+                    "The first 100 changes and failures. For a dry run, the changes that would be made.")
+            @Nullable
             List<Change> changes,
 
-            @JsonPropertyDescription("When it ended. It does not begin again.") @Nullable
+            @JsonPropertyDescription("The time the restore finished. A finished Restore does not run again.") @Nullable
             Instant completionTime,
 
-            @JsonPropertyDescription("Why it was given up, if it was.") @Nullable
+            @JsonPropertyDescription("The cause of the failure, if the restore failed permanently.") @Nullable
             Failure failure,
 
-            @JsonPropertyDescription(
-                    "How often the operator stopped while it worked on the Restore. The third time fails it.")
+            @JsonPropertyDescription("The number of times the operator restarted during the restore. The third restart"
+                    + " fails the restore.")
             @Nullable
             Integer restarts,
 
-            @JsonPropertyDescription("What needs attention although nothing failed, such as a changed node port,"
-                    + " a pending PVC or a filter that matches nothing: the first hundred.")
+            @JsonPropertyDescription("The first 100 warnings, such as a changed node port, a pending PVC or a filter"
+                    + " that matches nothing.")
             @Nullable
             List<String> warnings) {
 
@@ -221,12 +229,13 @@ public class Restore extends CustomResource<Restore.Spec, Restore.Status> implem
     }
 
     public record Change(
-            @JsonPropertyDescription("Such as deployments.apps/shop/web.")
+            @JsonPropertyDescription(
+                    "The resource, namespace and name of the object, such as deployments.apps/shop/web.")
             String object,
 
-            @JsonPropertyDescription("Created, Updated, Recreated, Restored, Skipped or Failed.")
+            @JsonPropertyDescription("The outcome: Created, Updated, Recreated, Restored, Skipped or Failed.")
             String action,
 
-            @JsonPropertyDescription("Fields that differ, or the cause.") @Nullable
+            @JsonPropertyDescription("The fields that differ, or the reason for the outcome.") @Nullable
             String detail) {}
 }

@@ -11,11 +11,11 @@ import java.util.List;
  */
 public record Takeover(
         @NotBlank
-        @JsonPropertyDescription("The cluster that takes over: the UID of its namespace kube-system."
-                + " In any other cluster the takeover has no effect.")
+        @JsonPropertyDescription("The cluster that takes over, identified by the UID of its kube-system namespace."
+                + " The takeover has no effect in any other cluster.")
         String by,
 
         @NotEmpty
-        @JsonPropertyDescription("The UIDs of the clusters whose runs it takes over;"
-                + " unknown stands for runs that record no cluster.")
+        @JsonPropertyDescription("The clusters whose backups are taken over, identified by the UIDs of their"
+                + " kube-system namespaces. Use unknown for backups that record no cluster.")
         List<@NotBlank String> from) {}

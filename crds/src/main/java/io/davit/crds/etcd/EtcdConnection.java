@@ -10,11 +10,11 @@ import org.jspecify.annotations.Nullable;
 /** The connection settings of an etcd cluster. */
 public record EtcdConnection(
         @NotEmpty
-        @JsonPropertyDescription("The client URLs of its members, such as https://10.0.0.1:2379."
-                + " A snapshot is taken from one of them: the first that answers.")
+        @JsonPropertyDescription("The client URLs of the etcd members, such as https://10.0.0.1:2379. A snapshot"
+                + " is taken from the first member that responds.")
         List<@NotBlank String> endpoints,
 
-        @JsonPropertyDescription("A Secret with ca.crt, tls.crt and tls.key for TLS,"
-                + " and with username and password if etcd has authentication enabled.")
+        @JsonPropertyDescription("A Secret in this namespace with the keys ca.crt, tls.crt and tls.key for TLS,"
+                + " and username and password if etcd has authentication enabled.")
         @Nullable
         LocalObjectReference secretRef) {}

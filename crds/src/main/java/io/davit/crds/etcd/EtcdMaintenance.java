@@ -20,42 +20,46 @@ public class EtcdMaintenance extends CustomResource<EtcdMaintenance.Spec, EtcdMa
         implements Namespaced {
 
     public record Spec(
-            @NotNull @JsonPropertyDescription("Name all members here: each is looked after for itself.")
+            @NotNull
+            @JsonPropertyDescription("The etcd cluster to maintain. List the endpoints of all members, because each is"
+                    + " defragmented individually.")
             EtcdConnection etcd,
 
-            @JsonPropertyDescription(
-                    "Members are defragmented when that gives back so much, one after the other and the"
-                            + " leader last. The default is 100Mi.")
+            @JsonPropertyDescription("The reclaimable space above which a member is defragmented. Members are"
+                    + " defragmented one at a time, the leader last. Defaults to 100Mi.")
             @Nullable
             Quantity defragmentAbove,
 
             @Default("true")
-            @JsonPropertyDescription("Ends a NOSPACE alarm: compacts, defragments all members, and disarms it."
-                    + " The history of keys until then is gone.")
+            @JsonPropertyDescription("If true, recovers from a NOSPACE alarm by compacting, defragmenting all members"
+                    + " and disarming the alarm. Compaction discards the history of all keys.")
             boolean endNoSpace) {}
 
     public record Status(
-            @PrinterColumn(name = "State") @JsonPropertyDescription("What happens now, or how the cluster is.")
+            @PrinterColumn(name = "State")
+            @JsonPropertyDescription(
+                    "A human-readable description of the current step or the state of the etcd cluster.")
             String state,
 
-            @JsonPropertyDescription("Members as they were last.") @Nullable
+            @JsonPropertyDescription("The last observed state of each member.") @Nullable
             List<Member> members,
 
-            @JsonPropertyDescription("When a member was defragmented last.") @Nullable
+            @JsonPropertyDescription("The last time a member was defragmented.") @Nullable
             Instant lastDefragmentTime) {}
 
     public record Member(
+            @JsonPropertyDescription("The client URL of the member.")
             String endpoint,
 
-            @JsonPropertyDescription("Of etcd, such as 3.6.5.")
+            @JsonPropertyDescription("The etcd version of the member, such as 3.6.5.")
             String version,
 
-            @JsonPropertyDescription("Whether it leads the others.")
+            @JsonPropertyDescription("Whether the member is the leader.")
             boolean leader,
 
-            @JsonPropertyDescription("The size of its database, in MiB.")
+            @JsonPropertyDescription("The size of the member's database, in MiB.")
             long sizeMiB,
 
-            @JsonPropertyDescription("How much of it defragmentation would give back, in MiB.")
+            @JsonPropertyDescription("The space that defragmentation would reclaim, in MiB.")
             long reclaimableMiB) {}
 }

@@ -43,39 +43,47 @@ public class EtcdRestore extends CustomResource<EtcdRestore.Spec, EtcdRestore.St
     public record Spec(
             @PrinterColumn
             @JsonPropertyDescription(
-                    "The EtcdSnapshotSchedule whose snapshots are restored." + " It need not exist any more.")
+                    "The name of the EtcdSnapshotSchedule to restore from. The object does not have to exist.")
             @Nullable
             String schedule,
 
-            @JsonPropertyDescription("The EtcdSnapshot. By default it is the newest verified one of the schedule.")
+            @JsonPropertyDescription("The name of the EtcdSnapshot to restore. Defaults to the latest verified"
+                    + " snapshot of the schedule.")
             @Nullable
             String snapshot,
 
-            @JsonPropertyDescription("Leaves out what was changed after this revision of etcd.") @Nullable
+            @JsonPropertyDescription(
+                    "Restores up to this etcd revision and omits later changes. Mutually exclusive with toTime.")
+            @Nullable
             Long toRevision,
 
-            @JsonPropertyDescription("The BackupLocation in this namespace that has the snapshots."
-                    + " By default it is the operator's own.")
+            @JsonPropertyDescription("The BackupLocation in this namespace that stores the snapshots. Defaults to the"
+                    + " operator's default location.")
             @Nullable
             LocalObjectReference locationRef,
 
-            @JsonPropertyDescription("The cluster that has lost one member, and goes on without it.") @Nullable
+            @JsonPropertyDescription("A running etcd cluster in which to replace one lost member. Mutually exclusive"
+                    + " with schedule and snapshot.")
+            @Nullable
             EtcdConnection etcd,
 
             @Size(min = 1, max = 15)
-            @JsonPropertyDescription("All members of the restored cluster, or the one that was lost.")
+            @JsonPropertyDescription(
+                    "All members of the cluster to restore or, if etcd is set, the one member to replace.")
             List<Member> members,
 
             @Default("false")
-            @JsonPropertyDescription("Deletes the data that members have. By default nothing is restored over them.")
+            @JsonPropertyDescription(
+                    "If true, deletes the members' existing data. By default, existing data is never overwritten.")
             boolean overwrite,
 
             @Default("docker.io/library/busybox:1.37")
             @JsonPropertyDescription(
-                    "The image of the pods that write into the claims. It has the commands sh and sleep.")
+                    "The image of the pods that write to the PersistentVolumeClaims. It must provide sh and sleep.")
             String image,
 
-            @JsonPropertyDescription("Omits the changes that were made after this time, such as 2026-03-01T12:00:00Z.")
+            @JsonPropertyDescription("Restores up to this time, such as 2026-03-01T12:00:00Z, and omits later changes."
+                    + " Mutually exclusive with toRevision.")
             @Nullable
             Instant toTime) {
 
@@ -94,48 +102,49 @@ public class EtcdRestore extends CustomResource<EtcdRestore.Spec, EtcdRestore.St
     }
 
     public record Member(
-            @NotBlank @Size(max = 253) @JsonPropertyDescription("As etcd's --name.")
+            @NotBlank @Size(max = 253) @JsonPropertyDescription("The name of the member, as in etcd's --name flag.")
             String name,
 
             @NotEmpty
-            @JsonPropertyDescription(
-                    "As etcd's --initial-advertise-peer-urls, such as http://etcd-0.etcd.shop.svc:2380.")
+            @JsonPropertyDescription("The peer URLs of the member, as in etcd's --initial-advertise-peer-urls flag,"
+                    + " such as http://etcd-0.etcd.shop.svc:2380.")
             List<@NotBlank String> peerURLs,
 
-            @JsonPropertyDescription(
-                    "The PersistentVolumeClaim in this namespace that has its data." + " No pod may use it meanwhile.")
+            @JsonPropertyDescription("The PersistentVolumeClaim in this namespace that holds the member's data. No pod"
+                    + " may use it during the restore.")
             @Nullable
             String claimName,
 
             @Pattern(regexp = "[A-Za-z0-9][A-Za-z0-9._-]*(/[A-Za-z0-9][A-Za-z0-9._-]*)*")
             @JsonPropertyDescription(
-                    "The data directory in that volume, such as default.etcd." + " By default it is the volume itself.")
+                    "The data directory within the volume, such as default.etcd. Defaults to the root of the volume.")
             @Nullable
             String directory) {}
 
     public record Status(
             @PrinterColumn(name = "Progress")
-            @JsonPropertyDescription("What happens now, or what became of it.")
+            @JsonPropertyDescription("A human-readable description of the current step or the result.")
             @Nullable
             String progress,
 
-            @JsonPropertyDescription("The EtcdSnapshot that is restored.") @Nullable
+            @JsonPropertyDescription("The name of the EtcdSnapshot being restored.") @Nullable
             String snapshot,
 
-            @JsonPropertyDescription("The last revision of the lost cluster that is back.") @Nullable
+            @JsonPropertyDescription("The last revision of the original cluster that was restored.") @Nullable
             Long revision,
 
-            @JsonPropertyDescription("The members that are done.") @Nullable
+            @JsonPropertyDescription("The names of the members that have been restored.") @Nullable
             List<String> members,
 
-            @JsonPropertyDescription("When it ended. It does not begin again.") @Nullable
+            @JsonPropertyDescription("The time the restore finished. A finished EtcdRestore does not run again.")
+            @Nullable
             Instant completionTime,
 
-            @JsonPropertyDescription("Why it was given up, if it was.") @Nullable
+            @JsonPropertyDescription("The cause of the failure, if the restore failed permanently.") @Nullable
             Failure failure,
 
-            @JsonPropertyDescription(
-                    "How often the operator stopped while it worked on the restore. The third time fails it.")
+            @JsonPropertyDescription("The number of times the operator restarted during the restore. The third restart"
+                    + " fails the restore.")
             @Nullable
             Integer restarts) {
 

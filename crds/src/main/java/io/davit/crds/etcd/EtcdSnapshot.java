@@ -24,53 +24,53 @@ public class EtcdSnapshot extends CustomResource<EtcdSnapshot.Spec, EtcdSnapshot
 
     public record Spec(
             @JsonPropertyDescription(
-                    "The cluster that it is of." + " Without it, it is of what davit up keeps its objects in itself.")
+                    "The etcd cluster to snapshot. If omitted, the snapshot is of the store of davit up itself.")
             @Nullable
             EtcdConnection etcd,
 
-            @JsonPropertyDescription("The BackupLocation in this namespace that the copy goes to."
-                    + " By default it is the operator's own.")
+            @JsonPropertyDescription("The BackupLocation in this namespace that stores the snapshot. Defaults to the"
+                    + " operator's default location.")
             @Nullable
             LocalObjectReference locationRef,
 
-            @JsonPropertyDescription("The EtcdSnapshotSchedule that it belongs to, if there is one.") @Nullable
+            @JsonPropertyDescription("The EtcdSnapshotSchedule that this snapshot belongs to, if any.") @Nullable
             LocalObjectReference scheduleRef,
 
-            @JsonPropertyDescription("When it was due, if a schedule started it.") @Nullable
+            @JsonPropertyDescription("The time the snapshot was due. Set only for scheduled snapshots.") @Nullable
             Instant scheduledTime) {}
 
     public record Status(
             @PrinterColumn(name = "Progress")
-            @JsonPropertyDescription("What happens now, or what became of it.")
+            @JsonPropertyDescription("A human-readable description of the current step or the result.")
             @Nullable
             String progress,
 
-            @JsonPropertyDescription("When it was started.") @Nullable
+            @JsonPropertyDescription("The time the snapshot started.") @Nullable
             Instant startTime,
 
-            @JsonPropertyDescription("When it was complete, and restored for a test.") @Nullable
+            @JsonPropertyDescription("The time the snapshot completed, including verification.") @Nullable
             Instant completionTime,
 
-            @PrinterColumn @JsonPropertyDescription("The last revision of etcd that is in it.") @Nullable
+            @PrinterColumn @JsonPropertyDescription("The last etcd revision in the snapshot.") @Nullable
             Long revision,
 
             @JsonPropertyDescription("The size of the snapshot, in bytes.") @Nullable
             Long bytes,
 
-            @JsonPropertyDescription("By how many bytes the location has grown.") @Nullable
+            @JsonPropertyDescription("The number of bytes that this snapshot added to the location.") @Nullable
             Long storedBytes,
 
-            @JsonPropertyDescription("The member that it is from.") @Nullable
+            @JsonPropertyDescription("The client URL of the member that the snapshot was taken from.") @Nullable
             String endpoint,
 
-            @JsonPropertyDescription("What became of restoring it for a test.")
+            @JsonPropertyDescription("The result of verifying the snapshot with a test restore.")
             BackupRun.@Nullable Verification verification,
 
-            @JsonPropertyDescription("Why there is none, if it was given up.") @Nullable
+            @JsonPropertyDescription("The cause of the failure, if the snapshot failed permanently.") @Nullable
             Failure failure,
 
-            @JsonPropertyDescription(
-                    "How often the operator stopped while it worked on the snapshot. The third time fails it.")
+            @JsonPropertyDescription("The number of times the operator restarted while taking the snapshot. The third"
+                    + " restart fails the snapshot.")
             @Nullable
             Integer restarts) {
 

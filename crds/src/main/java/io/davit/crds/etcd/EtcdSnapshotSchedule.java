@@ -21,39 +21,35 @@ public class EtcdSnapshotSchedule extends CustomResource<EtcdSnapshotSchedule.Sp
         implements Namespaced {
 
     public record Spec(
-            @JsonPropertyDescription("The cluster that snapshots are taken of."
-                    + " Without it, they are of what davit up keeps its objects in itself.")
+            @JsonPropertyDescription(
+                    "The etcd cluster to snapshot. If omitted, the snapshots are of the store of davit up itself.")
             @Nullable
             EtcdConnection etcd,
 
-            @PrinterColumn
-            @NotBlank
-            @JsonPropertyDescription("When snapshots are taken, as a cron expression such as \"0 * * * *\".")
+            @PrinterColumn @NotBlank @JsonPropertyDescription("The schedule in cron format, such as \"0 * * * *\".")
             String schedule,
 
-            @JsonPropertyDescription("The time zone of the schedule, such as Europe/Berlin. The default is UTC.")
-            @Nullable
+            @JsonPropertyDescription("The time zone of the schedule, such as Europe/Berlin. Defaults to UTC.") @Nullable
             String timeZone,
 
-            @Default("false")
-            @JsonPropertyDescription("No snapshots are started while this is true. Changes are still kept.")
+            @Default("false") @JsonPropertyDescription("If true, no snapshots are started. Changes are still recorded.")
             boolean suspend,
 
-            @Default("5") @Positive @JsonPropertyDescription("How many verified snapshots are kept, the newest ones.")
+            @Default("5") @Positive @JsonPropertyDescription("The number of most recent verified snapshots to keep.")
             int retention,
 
             @Default("true")
-            @JsonPropertyDescription(
-                    "With etcd: keeps each change after a snapshot, too, so that only the last seconds can be lost.")
+            @JsonPropertyDescription("If true, continuously records the changes after each snapshot, so that only the"
+                    + " last few seconds can be lost. Applies only if etcd is set.")
             boolean keepChanges,
 
-            @JsonPropertyDescription("The BackupLocation in this namespace that the copies go to."
-                    + " By default it is the operator's own.")
+            @JsonPropertyDescription("The BackupLocation in this namespace that stores the snapshots. Defaults to the"
+                    + " operator's default location.")
             @Nullable
             LocalObjectReference locationRef,
 
-            @JsonPropertyDescription(
-                    "Applies retention also to the snapshots of other clusters, which are kept otherwise.")
+            @JsonPropertyDescription("Extends retention to snapshots that other clusters wrote to the location. By"
+                    + " default, those snapshots are never deleted.")
             @Nullable
             Takeover takeover) {
 
@@ -72,21 +68,21 @@ public class EtcdSnapshotSchedule extends CustomResource<EtcdSnapshotSchedule.Sp
 
     public record Status(
             @PrinterColumn(name = "Last Verified")
-            @JsonPropertyDescription("When the newest verified snapshot was started.")
+            @JsonPropertyDescription("The start time of the latest verified snapshot.")
             @Nullable
             Instant lastVerifiedTime,
 
-            @JsonPropertyDescription("When a snapshot was due last.") @Nullable
+            @JsonPropertyDescription("The last time a snapshot was due.") @Nullable
             Instant lastScheduleTime,
 
-            @JsonPropertyDescription("When the next one is due.") @Nullable
+            @JsonPropertyDescription("The next time a snapshot is due.") @Nullable
             Instant nextScheduleTime,
 
             @PrinterColumn(name = "Restorable")
-            @JsonPropertyDescription("The last revision of etcd that can be restored, as it was known last.")
+            @JsonPropertyDescription("The latest etcd revision known to be restorable.")
             @Nullable
             Long restorableRevision,
 
-            @JsonPropertyDescription("Snapshots that were due and did not start in time.")
+            @JsonPropertyDescription("The number of scheduled snapshots that did not start in time.")
             long missedSnapshots) {}
 }

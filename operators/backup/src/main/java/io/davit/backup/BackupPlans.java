@@ -18,7 +18,6 @@ import io.davit.operator.RbacRule;
 import io.davit.operator.Related;
 import io.davit.operator.Reported;
 import io.davit.operator.Selection;
-import io.davit.model.cron.CronSchedule;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import java.time.Instant;
@@ -91,7 +90,9 @@ public final class BackupPlans {
                 lastVerified(before, own, now),
                 due.flatMap(each -> Schedules.settled(backup, each))
                         .orElse(before == null ? null : before.lastScheduleTime()),
-                backup.getSpec().suspend() ? null : next(backup, due.map(Due::last).orElse(now.instant()), now),
+                backup.getSpec().suspend()
+                        ? null
+                        : next(backup, due.map(Due::last).orElse(now.instant()), now),
                 Math.toIntExact(own.stream().filter(RunStatus::isVerified).count()),
                 (before == null ? 0 : before.missedRuns())
                         + due.map(Due::missed).orElse(0L));

@@ -1,12 +1,12 @@
 package io.davit.backup;
 
-import io.davit.model.text.TimeZones;
 import io.davit.copies.schedule.Due;
 import io.davit.crds.backup.Backup;
 import io.davit.crds.backup.BackupRun;
+import io.davit.model.cron.CronSchedule;
+import io.davit.model.text.TimeZones;
 import io.davit.operator.Now;
 import io.davit.operator.Stalled;
-import io.davit.model.cron.CronSchedule;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.ZoneId;

@@ -1,6 +1,5 @@
 package io.davit.etcd;
 
-import io.davit.model.text.TimeZones;
 import static io.davit.operator.Resources.name;
 
 import io.davit.copies.BackupException;
@@ -13,6 +12,8 @@ import io.davit.crds.backup.BackupLocation;
 import io.davit.crds.etcd.EtcdSnapshot;
 import io.davit.crds.etcd.EtcdSnapshotSchedule;
 import io.davit.etcd.Following.Followed;
+import io.davit.model.cron.CronSchedule;
+import io.davit.model.text.TimeZones;
 import io.davit.operator.Check;
 import io.davit.operator.Desired;
 import io.davit.operator.External;
@@ -26,14 +27,12 @@ import io.davit.operator.Selection;
 import io.davit.operator.Stalled;
 import io.davit.operator.Waiting;
 import io.davit.repository.error.RepositoryException;
-import io.davit.model.cron.CronSchedule;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.Comparator;
 import java.util.List;
@@ -206,7 +205,9 @@ public final class EtcdSnapshotSchedules {
                         .orElse(before == null ? null : before.lastScheduleTime()),
                 schedule.getSpec().suspend()
                         ? null
-                        : cron(schedule).next(due.map(Due::last).orElse(now.instant()), now.instant()).orElse(null),
+                        : cron(schedule)
+                                .next(due.map(Due::last).orElse(now.instant()), now.instant())
+                                .orElse(null),
                 changes.map(Followed::revision).orElse(before == null ? null : before.restorableRevision()),
                 (before == null ? 0 : before.missedSnapshots())
                         + due.map(Due::missed).orElse(0L));
@@ -258,7 +259,8 @@ public final class EtcdSnapshotSchedules {
     private static CronSchedule cron(EtcdSnapshotSchedule schedule) {
         String zone = schedule.getSpec().timeZone();
         try {
-            return CronSchedule.parseExtended(schedule.getSpec().schedule(), zone == null ? ZoneOffset.UTC : TimeZones.ofNameOrOffset(zone));
+            return CronSchedule.parseExtended(
+                    schedule.getSpec().schedule(), zone == null ? ZoneOffset.UTC : TimeZones.ofNameOrOffset(zone));
         } catch (IllegalArgumentException | DateTimeException e) {
             throw new Stalled(
                     "InvalidSchedule",

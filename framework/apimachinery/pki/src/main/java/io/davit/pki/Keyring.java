@@ -202,8 +202,7 @@ public final class Keyring {
 
         private Authority issuer() {
             if (issuer == null) {
-                throw new PkiException(
-                        "cannot issue a certificate: this keyring does not have the CA key");
+                throw new PkiException("cannot issue a certificate: this keyring does not have the CA key");
             }
             return issuer;
         }

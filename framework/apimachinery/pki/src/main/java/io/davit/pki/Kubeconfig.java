@@ -74,7 +74,8 @@ public record Kubeconfig(URI server, X509Certificate authority, Credential user,
     public void writeTo(Path file) {
         try {
             if (Files.exists(file) && !isOurs(Files.readString(file, StandardCharsets.ISO_8859_1), entry())) {
-                throw new PkiException(file + " has entries that Davit did not write: specify another file, or move this one");
+                throw new PkiException(
+                        file + " has entries that Davit did not write: specify another file, or move this one");
             }
             Path parent = file.toAbsolutePath().getParent();
             if (parent != null) {

@@ -132,8 +132,7 @@ public record ServerIdentity(List<X509Certificate> authorities, PrivateKey autho
                         "%s does not match the first certificate in %s".formatted(AUTHORITY_KEY, AUTHORITIES));
             }
             if (read.authorities.stream().noneMatch(read::isSignedBy)) {
-                throw new PkiException(
-                        "none of the CAs in %s signed %s".formatted(AUTHORITIES, CERTIFICATE));
+                throw new PkiException("none of the CAs in %s signed %s".formatted(AUTHORITIES, CERTIFICATE));
             }
             return read;
         } catch (GeneralSecurityException e) {

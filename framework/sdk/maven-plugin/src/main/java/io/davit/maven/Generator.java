@@ -57,8 +57,7 @@ final class Generator {
     private static RuntimeException unwrapped(Throwable problem) {
         return switch (problem) {
             case LinkageError e ->
-                new IllegalArgumentException(
-                        "cannot read the classes because a dependency is missing: " + e, e);
+                new IllegalArgumentException("cannot read the classes because a dependency is missing: " + e, e);
             case TypeNotPresentException e ->
                 new IllegalArgumentException("classes cannot be read: " + e.getMessage(), e);
             case RuntimeException e -> e;

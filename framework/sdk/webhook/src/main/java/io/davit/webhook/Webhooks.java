@@ -250,7 +250,9 @@ public final class Webhooks implements SmartLifecycle {
         try {
             return registry.withdraw();
         } catch (RuntimeException e) {
-            LOG.warn("Failed to unregister the webhooks on shutdown; the API server may keep calling them: {}", e.getMessage());
+            LOG.warn(
+                    "Failed to unregister the webhooks on shutdown; the API server may keep calling them: {}",
+                    e.getMessage());
             return false;
         }
     }

@@ -59,10 +59,7 @@ final class CleanUp {
                 if (e instanceof MissingRights missing) {
                     keep(missing);
                 }
-                LOG.warn(
-                        "After {}: {}\nRemoving its finalizers.",
-                        run.test().getSimpleName(),
-                        e.getMessage());
+                LOG.warn("After {}: {}\nRemoving its finalizers.", run.test().getSimpleName(), e.getMessage());
                 release(place);
             }
         }

@@ -45,8 +45,9 @@ final class EmbeddedCluster extends SharedCluster {
                 .map(each -> each.start(davit.config("admin"), settings.nodes(), clock, davit.signer()))
                 .toList();
         if (controllers.isEmpty()) {
-            LOG.warn("No controllers are on the class path, so dependents and the contents of deleted namespaces are not garbage collected."
-                    + " Add the dependency io.davit:davit-operator-test to get them.");
+            LOG.warn(
+                    "No controllers are on the class path, so dependents and the contents of deleted namespaces are not garbage collected."
+                            + " Add the dependency io.davit:davit-operator-test to get them.");
         }
     }
 

@@ -83,7 +83,8 @@ final class FaultExploration {
                     .toList();
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(
-                    "%s is '%s': expected one or more of %s".formatted(ONLY, names, List.of(OptionalFault.values())), e);
+                    "%s is '%s': expected one or more of %s".formatted(ONLY, names, List.of(OptionalFault.values())),
+                    e);
         }
     }
 
@@ -164,7 +165,8 @@ final class FaultExploration {
         faults.addFirst(Objects.requireNonNull(present));
         keepsProcesses &= cause instanceof TestAbortedException;
         goesOn = true;
-        return new TestAbortedException("will be repeated in a new process, because this one was reused from earlier runs");
+        return new TestAbortedException(
+                "will be repeated in a new process, because this one was reused from earlier runs");
     }
 
     private void learn(Usual one, Usual other) {
@@ -185,8 +187,8 @@ final class FaultExploration {
                     .filter(fault ->
                             fault.toString().equals(each) || fault.seed().equals(each))
                     .findFirst()
-                    .orElseThrow(() ->
-                            new AssertionError("@ExploreFaults names \"%s\", which cannot happen in this test. Possible faults:%s"
+                    .orElseThrow(() -> new AssertionError(
+                            "@ExploreFaults names \"%s\", which cannot happen in this test. Possible faults:%s"
                                     .formatted(each, lines(all)))));
         }
         if (System.getProperty(SEED) != null) {

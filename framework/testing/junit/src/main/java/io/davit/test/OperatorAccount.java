@@ -160,9 +160,8 @@ final class OperatorAccount implements DisposableBean {
         long end = System.nanoTime() + PATIENCE.toNanos();
         while (!isGranted(right)) {
             if (System.nanoTime() > end) {
-                throw new IllegalStateException(
-                        "the cluster did not apply the role of the service account %s/%s in %s"
-                                .formatted(HOME, name, PATIENCE));
+                throw new IllegalStateException("the cluster did not apply the role of the service account %s/%s in %s"
+                        .formatted(HOME, name, PATIENCE));
             }
             try {
                 Thread.sleep(PAUSE);

@@ -119,7 +119,8 @@ record RandomObjects(RandomGenerator random, Map<String, Function<RandomGenerato
                 TEXTS.stream().filter(text -> pattern.matcher(text).find()).toList();
         if (possible.isEmpty()) {
             throw new IllegalArgumentException(
-                    "%s has a pattern, so provide a generator for it: .with(\"%s\", random -> …)".formatted(path, path));
+                    "%s has a pattern, so provide a generator for it: .with(\"%s\", random -> …)"
+                            .formatted(path, path));
         }
         return possible.get(random.nextInt(possible.size()));
     }

@@ -43,7 +43,8 @@ abstract sealed class SharedCluster implements AutoCloseable permits EmbeddedClu
     private static SharedCluster start(TestSettings settings) {
         if (settings.webhooks() == null) {
             LOG.warn(
-                    "Admission and conversion webhooks are disabled, because {} is set to none", TestSettings.WEBHOOK_ADDRESS);
+                    "Admission and conversion webhooks are disabled, because {} is set to none",
+                    TestSettings.WEBHOOK_ADDRESS);
         }
         if (settings.kubeconfig() != null) {
             return new GivenCluster(settings.kubeconfig(), settings);

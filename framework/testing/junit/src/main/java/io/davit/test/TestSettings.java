@@ -123,6 +123,7 @@ record TestSettings(
         } catch (DateTimeParseException e) {
             // reported below
         }
-        throw new IllegalArgumentException("%s is '%s': expected a duration such as 30s or 2m".formatted(TIMEOUT, value));
+        throw new IllegalArgumentException(
+                "%s is '%s': expected a duration such as 30s or 2m".formatted(TIMEOUT, value));
     }
 }

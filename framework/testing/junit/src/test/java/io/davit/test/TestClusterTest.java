@@ -153,7 +153,8 @@ class TestClusterTest {
                         it -> Integer.parseInt(it.getMetadata().getName()) > 0))
                 .hasMessageContaining("the condition threw java.lang.NumberFormatException");
         assertThatThrownBy(() -> impatient.awaitGone(cluster.get(ConfigMap.class, "settings")))
-                .hasMessageContaining("ConfigMap settings still exists after 0.3 s: its deletion has not been requested");
+                .hasMessageContaining(
+                        "ConfigMap settings still exists after 0.3 s: its deletion has not been requested");
     }
 
     @Test

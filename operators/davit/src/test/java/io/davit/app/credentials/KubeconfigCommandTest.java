@@ -85,7 +85,8 @@ class KubeconfigCommandTest {
         Path nothing = temp.resolve("nothing");
         assertThat(davit("kubeconfig", "--user", "eve", "--data", nothing.toString()))
                 .isEqualTo(1);
-        assertThat(said).contains("there are no certificates in " + nothing.resolve("pki") + ": ./davit up generates them");
+        assertThat(said)
+                .contains("there are no certificates in " + nothing.resolve("pki") + ": ./davit up generates them");
 
         Path other = temp.resolve("other");
         Launch.of(LaunchTest.plan(other, 0, null)).close();

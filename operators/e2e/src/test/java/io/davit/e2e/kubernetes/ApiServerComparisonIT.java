@@ -36,10 +36,12 @@ class ApiServerComparisonIT {
             terminal.run("CONTROLLER_FLAGS=%s %s up %s --feature-gates \"$(%s --feature-gates)\""
                     .formatted(CONTROLLERS, controlPlane, quote(reference), APIDIFF));
             await().atMost(Duration.ofMinutes(3))
-                    .untilAsserted(() -> terminal.run("test -s %1$s && kubectl --kubeconfig %1$s get --raw /readyz".formatted(kubeconfig)));
+                    .untilAsserted(() -> terminal.run(
+                            "test -s %1$s && kubectl --kubeconfig %1$s get --raw /readyz".formatted(kubeconfig)));
 
             String options = System.getProperty("davit.apidiff", "--count 1500");
-            assertThat(terminal.run(String.join(" ", APIDIFF, quote(reference.resolve("kubeconfig")), kubeconfig, options)))
+            assertThat(terminal.run(
+                            String.join(" ", APIDIFF, quote(reference.resolve("kubeconfig")), kubeconfig, options)))
                     .containsPattern("(?m)^0 of [1-9]\\d* requests differ");
         } finally {
             terminal.run(controlPlane + " down " + quote(reference));

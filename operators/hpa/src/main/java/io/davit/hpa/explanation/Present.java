@@ -14,7 +14,6 @@ import io.davit.hpa.scale.Target;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.Kind;
 import io.davit.operator.runtime.match.Selectors;
-import io.davit.operator.runtime.match.Selectors;
 import io.davit.operator.runtime.watch.Key;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.Pod;

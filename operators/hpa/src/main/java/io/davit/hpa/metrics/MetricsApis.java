@@ -6,7 +6,6 @@ import io.davit.hpa.decision.Sample;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.match.SelectorKeys;
 import io.davit.operator.runtime.match.Selectors;
-import io.davit.operator.runtime.match.Selectors;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.CrossVersionObjectReference;

@@ -27,8 +27,7 @@ final class CalendarSchedule extends CronSchedule {
     private final DayField daysOfWeek;
 
     CalendarSchedule(String spec, ZoneId zone, boolean extended) {
-        List<String> fields =
-                spec.isBlank() ? List.of() : List.of(spec.strip().split("\\s+"));
+        List<String> fields = spec.isBlank() ? List.of() : List.of(spec.strip().split("\\s+"));
         if (fields.size() != FIELDS) {
             throw new IllegalArgumentException("expected exactly " + FIELDS + " fields, found " + fields.size() + ": ["
                     + String.join(" ", fields) + "]");

@@ -106,8 +106,8 @@ final class PlanReader {
         Set<String> names = new HashSet<>();
         methods.stream()
                 .filter(method -> !names.add(method.getName()))
-                .forEach(method ->
-                        mistakes.add(at(method) + " is overloaded; parameters are resolved by method name, so rename one"));
+                .forEach(method -> mistakes.add(
+                        at(method) + " is overloaded; parameters are resolved by method name, so rename one"));
     }
 
     private Step step(Method method) {

@@ -155,8 +155,8 @@ final class StepRules {
         if (parameter.isAnnotationPresent(Ready.class)
                 && !HasMetadata.class.isAssignableFrom(
                         Shape.of(parameter.getParameterizedType()).type())) {
-            mistakes.add(
-                    "%s: @Ready applies only to Kubernetes objects, not to '%s'".formatted(at(step), parameter.getName()));
+            mistakes.add("%s: @Ready applies only to Kubernetes objects, not to '%s'"
+                    .formatted(at(step), parameter.getName()));
         }
     }
 

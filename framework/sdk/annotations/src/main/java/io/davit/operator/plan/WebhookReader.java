@@ -54,7 +54,8 @@ final class WebhookReader {
         Role role = Role.of(method).orElseThrow();
         Shape gives = Shape.of(method.getGenericReturnType());
         if (role != Role.CHECK && role != Role.DEFAULTS) {
-            mistakes.add(at(method) + " is allowed only in an @Operator; a webhook has only @Check and @Defaults methods");
+            mistakes.add(
+                    at(method) + " is allowed only in an @Operator; a webhook has only @Check and @Defaults methods");
         } else if (Modifier.isPrivate(method.getModifiers()) || Modifier.isStatic(method.getModifiers())) {
             mistakes.add(at(method) + " is private or static; make it a package-private instance method");
         } else if (isOfOneKind(method) && role == Role.DEFAULTS) {
@@ -71,8 +72,9 @@ final class WebhookReader {
         if (!HasMetadata.class.isAssignableFrom(kind)
                 || Modifier.isAbstract(kind.getModifiers())
                 || HasMetadata.getVersion(kind) == null) {
-            mistakes.add("%s: the first parameter must be a concrete kind, such as Pod; a webhook cannot match all kinds"
-                    .formatted(at(method)));
+            mistakes.add(
+                    "%s: the first parameter must be a concrete kind, such as Pod; a webhook cannot match all kinds"
+                            .formatted(at(method)));
             return false;
         }
         String group = HasMetadata.getGroup(kind);

@@ -130,13 +130,18 @@ class MessagesTest {
     static Stream<Arguments> mistakes() {
         return Stream.of(
                 Arguments.of(
-                        Misspelt.WebPages.class, "WebPages.server: no method named 'htm' provides this parameter; did you mean 'html'?"),
+                        Misspelt.WebPages.class,
+                        "WebPages.server: no method named 'htm' provides this parameter; did you mean 'html'?"),
                 Arguments.of(
                         Twice.WebPages.class,
                         "WebPages.server and .worker both return a Deployment; distinguish them with @Desired(\"worker\")"),
-                Arguments.of(Absent.WebPages.class, "WebPages.status: 'door' may be absent; declare it as Optional<Ingress>"),
+                Arguments.of(
+                        Absent.WebPages.class,
+                        "WebPages.status: 'door' may be absent; declare it as Optional<Ingress>"),
                 Arguments.of(Circle.WebPages.class, "WebPages.a and .b form a dependency cycle"),
-                Arguments.of(Schemas.class, "Schemas.database manages an external resource; add a @Cleanup method or set keep = true"),
+                Arguments.of(
+                        Schemas.class,
+                        "Schemas.database manages an external resource; add a @Cleanup method or set keep = true"),
                 Arguments.of(
                         Slow.WebPages.class,
                         "WebPages.html takes a Progress; only an @External method runs in the background"),
@@ -144,7 +149,8 @@ class MessagesTest {
                         Unsteady.WebPages.class,
                         "WebPages.upload reports a different type than it returns; declare Progress<URI>"),
                 Arguments.of(
-                        Foreign.WebPages.class, "WebPages.owner takes a WebPage; declare Admission<WebPage> as its second parameter"));
+                        Foreign.WebPages.class,
+                        "WebPages.owner takes a WebPage; declare Admission<WebPage> as its second parameter"));
     }
 
     @ParameterizedTest

@@ -63,12 +63,13 @@ public final class Generation {
     private static List<Right> rights(Settings given, List<Class<?>> classes, Consumer<String> warnings) {
         FoundRights found = given.rights() == null ? FoundRights.NONE : RightsFile.read(given.rights());
         found.withheld()
-                .forEach(right -> warnings.accept("the chart does not grant %s on %s, which %s declares, because it is withheld in %s"
-                        .formatted(
-                                String.join(", ", right.verbs()),
-                                right.resource(),
-                                String.join("; ", right.reasons()),
-                                given.rights())));
+                .forEach(right -> warnings.accept(
+                        "the chart does not grant %s on %s, which %s declares, because it is withheld in %s"
+                                .formatted(
+                                        String.join(", ", right.verbs()),
+                                        right.resource(),
+                                        String.join("; ", right.reasons()),
+                                        given.rights())));
         return Rights.merged(found.applyTo(Rights.each(classes, warnings)));
     }
 

@@ -37,7 +37,10 @@ public final class BreakingChanges {
             CustomResourceDefinition before, @org.jspecify.annotations.Nullable CustomResourceDefinition after) {
         String name = before.getMetadata().getName();
         if (after == null) {
-            add(name, "was removed, so its resources are no longer reconciled", "keep the class until no cluster has any");
+            add(
+                    name,
+                    "was removed, so its resources are no longer reconciled",
+                    "keep the class until no cluster has any");
             return;
         }
         if (!Objects.equals(before.getSpec().getScope(), after.getSpec().getScope())) {
@@ -86,14 +89,17 @@ public final class BreakingChanges {
     private void subresources(
             String place, CustomResourceDefinitionVersion before, CustomResourceDefinitionVersion after) {
         if (hasScale(before) && !hasScale(after)) {
-            add(place, "loses its scale subresource, which breaks autoscalers", "keep @SpecReplicas and @StatusReplicas");
+            add(
+                    place,
+                    "loses its scale subresource, which breaks autoscalers",
+                    "keep @SpecReplicas and @StatusReplicas");
         }
         before.getSelectableFields().stream()
                 .map(SelectableField::getJsonPath)
                 .filter(path -> after.getSelectableFields().stream()
                         .noneMatch(field -> field.getJsonPath().equals(path)))
-                .forEach(path ->
-                        add(place + " " + path.substring(1), "is no longer a selectable field", "keep @SelectableField"));
+                .forEach(path -> add(
+                        place + " " + path.substring(1), "is no longer a selectable field", "keep @SelectableField"));
     }
 
     private static boolean hasScale(CustomResourceDefinitionVersion version) {

@@ -232,7 +232,8 @@ class GenerationTest {
 
         assertThatThrownBy(this::generate)
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("Colours is a @Webhook, which requires io.davit:davit-webhook; add the dependency")
+                .hasMessageContaining(
+                        "Colours is a @Webhook, which requires io.davit:davit-webhook; add the dependency")
                 .hasMessageContaining(
                         "Owners.owner takes an Admission, which requires io.davit:davit-webhook; add the dependency");
     }

@@ -92,8 +92,9 @@ class TypesTest {
     void cannotContainThemselves() {
         assertThatThrownBy(() -> spec(Disk.class))
                 .isInstanceOf(DefinitionMistakes.class)
-                .hasMessage("Disk.spec.folders[*]: a Folder is recursive, which a CRD schema cannot express; limit it with "
-                        + "@SchemaSwap(originalType = Folder.class, fieldName = \"folders\", depth = 3) on Disk");
+                .hasMessage(
+                        "Disk.spec.folders[*]: a Folder is recursive, which a CRD schema cannot express; limit it with "
+                                + "@SchemaSwap(originalType = Folder.class, fieldName = \"folders\", depth = 3) on Disk");
     }
 
     @Group("test.example.com")

@@ -57,8 +57,9 @@ class RemedyTest {
         Caller logs = Caller.of(RemedyTest.class, "lambda$read$0", "RemedyTest.java:7");
 
         assertThat(remedy(new Refused(List.of("get"), "", "pods/log", "", false, logs)))
-                .isEqualTo("RemedyTest.read (RemedyTest.java:7) may not get pods/log;"
-                        + " if that is intended, add @RbacRule(resources = \"pods/log\", verbs = \"get\") to RemedyTest");
+                .isEqualTo(
+                        "RemedyTest.read (RemedyTest.java:7) may not get pods/log;"
+                                + " if that is intended, add @RbacRule(resources = \"pods/log\", verbs = \"get\") to RemedyTest");
         assertThat(remedy(
                         new Refused(List.of("bind"), "rbac.authorization.k8s.io", "clusterroles", "admin", true, null)))
                 .isEqualTo("Shops may not bind clusterroles admin; if that is intended,"

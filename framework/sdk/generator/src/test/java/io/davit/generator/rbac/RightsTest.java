@@ -115,7 +115,8 @@ class RightsTest {
         assertThat(warnings)
                 .singleElement()
                 .asString()
-                .startsWith("Tenants.admins grants permissions, which the API server denies unless the operator holds them");
+                .startsWith(
+                        "Tenants.admins grants permissions, which the API server denies unless the operator holds them");
     }
 
     private static List<String> verbs(Class<?> type) {

@@ -449,7 +449,9 @@ class LifecycleTest {
 
         TestServer.await(
                 "an Event names the ConfigMap",
-                () -> events("key").anyMatch(message -> message.contains("ConfigMap default/key already exists and does not belong to Secret key")));
+                () -> events("key")
+                        .anyMatch(message -> message.contains(
+                                "ConfigMap default/key already exists and does not belong to Secret key")));
     }
 
     private static Stream<String> events(String about) {

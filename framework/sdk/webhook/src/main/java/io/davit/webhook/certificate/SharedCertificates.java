@@ -100,11 +100,7 @@ public final class SharedCertificates implements Certificates {
                             texts.put(key, new String(Base64.getDecoder().decode(value), StandardCharsets.US_ASCII)));
             return ServerIdentity.fromPem(texts);
         } catch (PkiException | IllegalArgumentException e) {
-            LOG.warn(
-                    "Secret {}/{} has no usable certificate; issuing a new one: {}",
-                    namespace,
-                    name,
-                    e.getMessage());
+            LOG.warn("Secret {}/{} has no usable certificate; issuing a new one: {}", namespace, name, e.getMessage());
             return null;
         }
     }

@@ -161,8 +161,7 @@ public final class AdmissionReviews {
     private ObjectNode request(byte[] body) {
         ObjectNode request = ReviewText.request(body, VERSION, KIND, mapper);
         if (!request.path("object").isObject()) {
-            throw new BadReview(
-                    "the AdmissionReview has no request.object; only CREATE and UPDATE are supported");
+            throw new BadReview("the AdmissionReview has no request.object; only CREATE and UPDATE are supported");
         }
         return request;
     }

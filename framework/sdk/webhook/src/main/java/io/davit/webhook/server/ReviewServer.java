@@ -113,12 +113,18 @@ public final class ReviewServer implements AutoCloseable {
         request.exceptionHandler(gone -> share.close());
         request.handler(part -> {
             if (body.length() + part.length() > limits.bodyBytes()) {
-                refuse(request, share, Reply.text(Reply.TOO_LARGE, "the request body exceeds %d bytes".formatted(limits.bodyBytes())));
+                refuse(
+                        request,
+                        share,
+                        Reply.text(Reply.TOO_LARGE, "the request body exceeds %d bytes".formatted(limits.bodyBytes())));
             } else if (share.take(part.length())) {
                 body.appendBuffer(part);
             } else {
                 request.response().putHeader("Retry-After", "1");
-                refuse(request, share, Reply.text(Reply.BUSY, "in-flight requests exceed the memory limit; retry later"));
+                refuse(
+                        request,
+                        share,
+                        Reply.text(Reply.BUSY, "in-flight requests exceed the memory limit; retry later"));
             }
         });
         request.endHandler(end -> {
@@ -153,7 +159,9 @@ public final class ReviewServer implements AutoCloseable {
                 if (working != null) {
                     working.interrupt();
                 }
-                send(response, Reply.text(Reply.TIMEOUT, "the webhook did not respond within " + time.toMillis() + " ms"));
+                send(
+                        response,
+                        Reply.text(Reply.TIMEOUT, "the webhook did not respond within " + time.toMillis() + " ms"));
             }
         });
         Thread.ofVirtual().name("review").start(() -> {

@@ -95,7 +95,8 @@ class AdmissionReviewsTest {
         assertBad("{", "not JSON: ");
         assertBad("{}", "expected kind AdmissionReview in admission.k8s.io/v1, but got ''");
         assertBad(
-                "{'apiVersion':'v1','kind':'Pod'}", "expected kind AdmissionReview in admission.k8s.io/v1, but got 'v1 Pod'");
+                "{'apiVersion':'v1','kind':'Pod'}",
+                "expected kind AdmissionReview in admission.k8s.io/v1, but got 'v1 Pod'");
         String envelope = "{'apiVersion':'admission.k8s.io/v1','kind':'AdmissionReview'%s}";
         assertBad(envelope.formatted(""), "has no request");
         assertBad(envelope.formatted(",'request':{}"), "has no request.uid");

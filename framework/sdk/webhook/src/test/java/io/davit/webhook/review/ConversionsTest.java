@@ -60,6 +60,7 @@ class ConversionsTest {
         JsonNode response = convert(
                 "v3", "{\"apiVersion\":\"harbour.example.com/v1\",\"kind\":\"Boat\",\"metadata\":{\"name\":\"ada\"}}");
         assertThat(response.path("result").path("message").asText())
-                .isEqualTo("Boat ada: no Conversion bean converts Boat from harbour.example.com/v1 to harbour.example.com/v3");
+                .isEqualTo(
+                        "Boat ada: no Conversion bean converts Boat from harbour.example.com/v1 to harbour.example.com/v3");
     }
 }

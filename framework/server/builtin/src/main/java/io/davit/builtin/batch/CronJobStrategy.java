@@ -1,17 +1,17 @@
 package io.davit.builtin.batch;
 
-import java.time.ZoneOffset;
-import io.davit.model.cron.CronSchedule;
 import io.davit.builtin.kind.KindStrategy;
 import io.davit.builtin.pods.AlphaFields;
 import io.davit.builtin.pods.PodWarnings;
 import io.davit.builtin.rules.Field;
 import io.davit.builtin.rules.Fill;
 import io.davit.builtin.rules.Rules;
+import io.davit.model.cron.CronSchedule;
 import io.davit.model.error.FieldErrors;
 import io.davit.model.meta.Meta;
 import io.davit.model.name.Names;
 import io.davit.model.text.TimeZones;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;

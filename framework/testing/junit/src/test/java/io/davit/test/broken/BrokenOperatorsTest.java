@@ -84,7 +84,8 @@ class BrokenOperatorsTest {
     @Test
     void findsWhatIsCreatedWithoutALook() {
         assertThat(failureOf(Creating.class))
-                .startsWith("When the operator dies before 'apply status of Order tea', the test ends in a different state:")
+                .startsWith(
+                        "When the operator dies before 'apply status of Order tea', the test ends in a different state:")
                 .contains("ConfigMap: 2 instead of 1 (tea-");
     }
 
@@ -114,7 +115,8 @@ class BrokenOperatorsTest {
     @Test
     void findsWhatIsReadFromAStaleCache() {
         assertThat(failureOf(Caching.class))
-                .startsWith("When the watch is late to tell of 'create ConfigMap tea-*', the test ends in a different state:")
+                .startsWith(
+                        "When the watch is late to tell of 'create ConfigMap tea-*', the test ends in a different state:")
                 .contains("ConfigMap: 2 instead of 1 (tea-");
     }
 

@@ -82,8 +82,7 @@ class ExpectedEndingTest {
                 new ExpectedEnding(end("run-1", login("a"), user("a")), end("run-2", login("b"), user("b")));
         assertThat(expected.differences(end("run-3", login("c"), user("c")))).isEmpty();
         assertThat(expected.differences(end("run-3", login("c"), user("d"))))
-                .containsExactly(
-                        "Secret login .data.password and entry of Database.users login are no longer equal");
+                .containsExactly("Secret login .data.password and entry of Database.users login are no longer equal");
     }
 
     @Test

@@ -1,8 +1,8 @@
 package io.davit.copies.schedule;
 
 import io.davit.crds.backup.Backup.ConcurrencyPolicy;
-import io.davit.operator.Now;
 import io.davit.model.cron.CronSchedule;
+import io.davit.operator.Now;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Collections;

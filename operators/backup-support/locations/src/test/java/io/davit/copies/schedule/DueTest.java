@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.copies.schedule.Due.Rules;
 import io.davit.crds.backup.Backup.ConcurrencyPolicy;
-import io.davit.operator.Now;
 import io.davit.model.cron.CronSchedule;
+import io.davit.operator.Now;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;

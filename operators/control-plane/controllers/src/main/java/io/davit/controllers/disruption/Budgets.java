@@ -8,7 +8,6 @@ import io.davit.operator.runtime.controller.Controller;
 import io.davit.operator.runtime.event.EventRecorder;
 import io.davit.operator.runtime.match.SelectorKeys;
 import io.davit.operator.runtime.match.Selectors;
-import io.davit.operator.runtime.match.Selectors;
 import io.davit.operator.runtime.watch.Key;
 import io.davit.operator.runtime.watch.Watched;
 import io.fabric8.kubernetes.api.model.Condition;

@@ -192,7 +192,8 @@ public final class Applier {
         try {
             return create(kind, replacement, resource, part, watched);
         } catch (Waiting terminating) {
-            throw new Waiting("Recreating", Kind.describe(present) + " is being recreated because an immutable field changed");
+            throw new Waiting(
+                    "Recreating", Kind.describe(present) + " is being recreated because an immutable field changed");
         }
     }
 

@@ -78,8 +78,8 @@ final class ManifestWriter {
         String namespace =
                 metadata.hasNonNull("namespace") ? metadata.get("namespace").asText() : home;
         if (namespace == null) {
-            throw new UnusableResult(
-                    "%s: %s has no namespace; set one, because the resource is cluster-scoped".formatted(method, kind.name()));
+            throw new UnusableResult("%s: %s has no namespace; set one, because the resource is cluster-scoped"
+                    .formatted(method, kind.name()));
         }
         if (home != null && !namespace.equals(home) && !part.anyNamespace()) {
             String name = metadata.get("name").asText();

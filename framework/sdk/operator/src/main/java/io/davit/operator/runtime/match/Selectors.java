@@ -1,17 +1,17 @@
 package io.davit.operator.runtime.match;
 
-import java.util.stream.Stream;
-import java.util.stream.Collectors;
-import java.util.Locale;
-import java.util.List;
-import java.util.LinkedHashMap;
-import java.util.ArrayList;
-import io.davit.model.selector.Requirement;
 import io.davit.model.error.ApiException;
+import io.davit.model.selector.Requirement;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.LabelSelectorRequirement;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,7 +65,8 @@ public final class Selectors {
         try {
             return io.davit.model.selector.LabelSelector.parse(text).requirements();
         } catch (ApiException e) {
-            throw new IllegalArgumentException("couldn't parse the selector string \"" + text + "\": " + e.message(), e);
+            throw new IllegalArgumentException(
+                    "couldn't parse the selector string \"" + text + "\": " + e.message(), e);
         }
     }
 

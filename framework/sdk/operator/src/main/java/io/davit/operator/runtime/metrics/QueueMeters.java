@@ -48,8 +48,13 @@ public final class QueueMeters implements AutoCloseable {
                 .description("Total number of retries handled by the work queue")
                 .tags(tags)
                 .register(registry);
-        this.waits = timer("workqueue.queue.duration", "How long an item waits in the work queue before it is processed", tags, registry);
-        this.work = timer("workqueue.work.duration", "How long it takes to process an item from the work queue", tags, registry);
+        this.waits = timer(
+                "workqueue.queue.duration",
+                "How long an item waits in the work queue before it is processed",
+                tags,
+                registry);
+        this.work = timer(
+                "workqueue.work.duration", "How long it takes to process an item from the work queue", tags, registry);
         this.gauges = new Gauges(telemetry);
     }
 

@@ -71,7 +71,8 @@ final class Arguments {
                 case Input.Resource ignored -> resource;
                 case Input.Time ignored -> now;
                 case Input.Progress ignored -> (Progress<Object>) soFar -> {};
-                case Input.Asked ignored -> throw new IllegalStateException(step + " can be called only during admission");
+                case Input.Asked ignored ->
+                    throw new IllegalStateException(step + " can be called only during admission");
                 case Input.Previous previous -> copies(present.apply(step.name()), previous.many());
                 case Input.Result given -> result(step, given);
             };

@@ -45,8 +45,7 @@ final class Departure<P extends HasMetadata> {
         P written = null;
         if (!operator.background().end(key)) {
             problems.thrown(
-                    "deletion",
-                    new Waiting("Stopping", "its background task has not stopped yet").retryAfter(SOON));
+                    "deletion", new Waiting("Stopping", "its background task has not stopped yet").retryAfter(SOON));
         } else if (stays || finalizer.isOn(resource)) {
             // Without the finalizer nothing was done that needs a cleanup.
             operator.plan()

@@ -88,8 +88,9 @@ final class RelatedObjects {
         String namespace = !kind.namespaced() ? null : ref.namespace() == null ? resource.namespace() : ref.namespace();
         refuseOtherNamespace(resource, step, namespace, method);
         if (kind.namespaced() && namespace == null) {
-            throw new UnusableResult("%s references %s without a namespace; set one, because the resource is cluster-scoped"
-                    .formatted(method, kind.describe(null, ref.name())));
+            throw new UnusableResult(
+                    "%s references %s without a namespace; set one, because the resource is cluster-scoped"
+                            .formatted(method, kind.describe(null, ref.name())));
         }
         Key object = new Key(namespace, ref.name());
         source.interests().inObject(resource, object);
@@ -106,7 +107,8 @@ final class RelatedObjects {
                 && !namespace.equals(home)
                 && !step.related().anyNamespace()) {
             throw new UnusableResult(
-                    "%s references an object in namespace %s; set anyNamespace = true if that is intended".formatted(method, namespace));
+                    "%s references an object in namespace %s; set anyNamespace = true if that is intended"
+                            .formatted(method, namespace));
         }
     }
 

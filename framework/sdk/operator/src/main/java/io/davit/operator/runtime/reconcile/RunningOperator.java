@@ -1,5 +1,6 @@
 package io.davit.operator.runtime.reconcile;
 
+import io.davit.model.selector.LabelSelector;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.runtime.api.Kind;
 import io.davit.operator.runtime.api.Unreadable;
@@ -9,8 +10,6 @@ import io.davit.operator.runtime.event.EventRecorder;
 import io.davit.operator.runtime.explain.Explanation;
 import io.davit.operator.runtime.explain.Explanations;
 import io.davit.operator.runtime.lead.NotLeadingException;
-import io.davit.operator.runtime.match.Selectors;
-import io.davit.operator.runtime.match.Selectors;
 import io.davit.operator.runtime.metrics.QueueMeters;
 import io.davit.operator.runtime.schedule.Alarms;
 import io.davit.operator.runtime.schedule.Backoff;
@@ -22,7 +21,6 @@ import io.davit.operator.runtime.watch.Change;
 import io.davit.operator.runtime.watch.Key;
 import io.davit.operator.runtime.watch.Watched;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.davit.model.selector.LabelSelector;
 import io.micrometer.observation.Observation;
 import java.time.Duration;
 import java.time.Instant;
@@ -192,7 +190,8 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
                 : operator.api().find(operator.kind(), key.namespace(), key.name());
         if (stays.isPresent()) {
             LabelSelector selector = LabelSelector.parse(operator.plan().selector());
-            if (selector.matches(Objects.requireNonNullElse(stays.get().getMetadata().getLabels(), Map.of()))) {
+            if (selector.matches(
+                    Objects.requireNonNullElse(stays.get().getMetadata().getLabels(), Map.of()))) {
                 return; // the watch is behind, and will report it
             }
             Reconciled<P> done = departure.run(stays.get(), true);

@@ -44,7 +44,8 @@ public final class CronJobs implements Controller {
                 .map(cron -> new CronStep(
                                 cluster,
                                 cron,
-                                Dependents.controlled(jobs, cron.getMetadata().getUid()), changes.lastChange(cron, cluster.now()))
+                                Dependents.controlled(jobs, cron.getMetadata().getUid()),
+                                changes.lastChange(cron, cluster.now()))
                         .take())
                 .orElse(Next.change()));
     }

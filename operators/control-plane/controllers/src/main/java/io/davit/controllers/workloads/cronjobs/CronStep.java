@@ -1,13 +1,13 @@
 package io.davit.controllers.workloads.cronjobs;
 
-import io.davit.model.text.TimeZones;
 import io.davit.controllers.workloads.Owners;
 import io.davit.controllers.workloads.Writer;
+import io.davit.model.cron.CronSchedule;
+import io.davit.model.text.TimeZones;
 import io.davit.operator.runtime.api.Kind;
 import io.davit.operator.runtime.controller.Cluster;
 import io.davit.operator.runtime.controller.Controller.Next;
 import io.davit.operator.runtime.event.EventRecorder;
-import io.davit.model.cron.CronSchedule;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectReference;
 import io.fabric8.kubernetes.api.model.ObjectReferenceBuilder;
@@ -20,7 +20,6 @@ import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.batch.v1.JobBuilder;
 import io.fabric8.kubernetes.api.model.batch.v1.JobCondition;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -153,7 +152,9 @@ final class CronStep {
         Instant since = Instant.parse(last);
         Long deadline = spec.getStartingDeadlineSeconds();
         // Compared in seconds: the deadline may exceed the range of Instant.
-        return deadline == null || Duration.between(since, now).toSeconds() < deadline ? since : now.minusSeconds(deadline);
+        return deadline == null || Duration.between(since, now).toSeconds() < deadline
+                ? since
+                : now.minusSeconds(deadline);
     }
 
     private void startAt(Instant time, CronSchedule schedule, Instant since, ZoneId zone) {

@@ -83,8 +83,11 @@ class CronJobsTest {
 
     private void awaitEvent(String reason) {
         await().atMost(TIMEOUT)
-                .untilAsserted(() -> assertThat(
-                                client.v1().events().inNamespace("default").list().getItems())
+                .untilAsserted(() -> assertThat(client.v1()
+                                .events()
+                                .inNamespace("default")
+                                .list()
+                                .getItems())
                         .filteredOn(event -> event.getInvolvedObject().getName().equals(name))
                         .extracting(Event::getReason)
                         .contains(reason));
@@ -111,12 +114,17 @@ class CronJobsTest {
                 metadata: {name: later, namespace: default}
                 spec: {schedule: '@yearly', suspend: true, jobTemplate: {spec: {template: {spec: {restartPolicy: Never, containers: [{name: c, image: i}]}}}}}
                 """).create();
-        Resource<CronJob> later = client.batch().v1().cronjobs().inNamespace("default").withName("later");
+        Resource<CronJob> later =
+                client.batch().v1().cronjobs().inNamespace("default").withName("later");
         later.subresource("status")
-                .patch(MERGE, "{\"status\":{\"active\":[{\"namespace\":\"default\",\"name\":\"gone\",\"uid\":\"1\"}]}}");
+                .patch(
+                        MERGE,
+                        "{\"status\":{\"active\":[{\"namespace\":\"default\",\"name\":\"gone\",\"uid\":\"1\"}]}}");
         // Watch events arrive in order: once the later CronJob is reconciled, so is the edit.
         await().atMost(TIMEOUT)
-                .until(() -> (later.get().getStatus() == null || later.get().getStatus().getActive().isEmpty()) && controller.isQuiet());
+                .until(() -> (later.get().getStatus() == null
+                                || later.get().getStatus().getActive().isEmpty())
+                        && controller.isQuiet());
         assertThat(scheduledTimes()).isEmpty();
 
         clock.advance(Duration.ofHours(21));
