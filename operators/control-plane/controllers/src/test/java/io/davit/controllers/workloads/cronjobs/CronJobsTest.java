@@ -38,6 +38,8 @@ class CronJobsTest {
     private final String name = "cron-" + UUID.randomUUID();
     private RunningDavit davit;
     private KubernetesClient client;
+
+    @SuppressWarnings("NullAway.Init") // Each test calls start first.
     private ControlPlane controller;
 
     @BeforeEach
