@@ -16,12 +16,12 @@ spec:
     - jsonPath: '.status.conditions[?(@.type=="Ready")].status'
       name: Ready
       type: string
-    - description: How many objects it has.
+    - description: The number of objects backed up.
       jsonPath: .status.objects
       name: OBJECTS
       priority: 0
       type: integer
-    - description: What it does now, or what became of it.
+    - description: A human-readable description of the current step or the result.
       jsonPath: .status.progress
       name: Progress
       priority: 0
@@ -36,13 +36,13 @@ spec:
           spec:
             properties:
               backupRef:
-                description: The Backup in this namespace that it is a run of.
+                description: The Backup in this namespace that this run belongs to.
                 properties:
                   name:
                     type: string
                 type: object
               scheduledTime:
-                description: When it was due, if a schedule started it.
+                description: The time the run was due. Set only for scheduled runs.
                 format: date-time
                 type: string
             required:
@@ -54,11 +54,11 @@ spec:
           status:
             properties:
               bytes:
-                description: The size of everything in it, in bytes.
+                description: The size of the backed-up data in bytes, before deduplication and compression.
                 format: int64
                 type: integer
               completionTime:
-                description: When the copy was complete, and restored for a test.
+                description: The time the run completed, including verification.
                 format: date-time
                 type: string
               conditions:
@@ -101,93 +101,93 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               failure:
-                description: Why there is no copy, if it was given up.
+                description: The cause of the failure, if the run failed permanently.
                 properties:
                   message:
-                    description: In a sentence.
+                    description: A human-readable description of the failure.
                     type: string
                   reason:
-                    description: In one word, such as NoSpace.
+                    description: A machine-readable CamelCase reason, such as NoSpace.
                     type: string
                   time:
-                    description: When it was given up.
+                    description: The time of the failure.
                     format: date-time
                     type: string
                 type: object
               missing:
-                description: Resources that were unavailable. The run is partial, and never expires a complete one.
+                description: Resources that were unavailable during the run. Such a run is partial and never causes a complete run to expire.
                 items:
                   properties:
                     cause:
-                      description: Why it could not be read.
+                      description: The reason the resource could not be read.
                       type: string
                     resource:
-                      description: 'Such as certificates.example.com, or *.example.com for a whole API group.'
+                      description: 'The resource, such as certificates.example.com, or *.example.com for a whole API group.'
                       type: string
                   type: object
                 type: array
               objects:
-                description: How many objects it has.
+                description: The number of objects backed up.
                 format: int64
                 type: integer
               observedGeneration:
                 format: int64
                 type: integer
               progress:
-                description: What it does now, or what became of it.
+                description: A human-readable description of the current step or the result.
                 type: string
               restarts:
-                description: How often the operator stopped while it worked on the run. The third time fails the run.
+                description: The number of times the operator restarted during the run. The third restart fails the run.
                 format: int32
                 maximum: 2147483647
                 minimum: -2147483648
                 type: integer
               revision:
-                description: The revision of the cluster that all objects are from, if they are from one.
+                description: The resource version at which all objects were read. Unset if they were read at different ones.
                 type: string
               skew:
-                description: The distance between the oldest and the newest revision that objects are from.
+                description: The difference between the highest and the lowest resource version at which objects were read.
                 format: int64
                 type: integer
               startTime:
-                description: When it started.
+                description: The time the run started.
                 format: date-time
                 type: string
               storedBytes:
-                description: By how many bytes the location has grown.
+                description: The number of bytes that this run added to the location.
                 format: int64
                 type: integer
               unrestorable:
-                description: How many objects could not be recreated during verification. The others can be restored.
+                description: The number of objects that could not be recreated during verification. All other objects can be restored.
                 format: int64
                 type: integer
               unrestorableObjects:
-                description: The first hundred of them.
+                description: The first 100 objects that could not be recreated during verification.
                 items:
                   properties:
                     cause:
-                      description: Why it was rejected, or the fields that differ.
+                      description: The reason the object was rejected, or the fields that differ.
                       type: string
                     object:
-                      description: Such as deployments.apps/shop/web.
+                      description: The resource, namespace and name of the object, such as deployments.apps/shop/web.
                       type: string
                   type: object
                 type: array
               verification:
-                description: What became of restoring the copy for a test.
+                description: The result of verifying the backup with a test restore.
                 properties:
                   compared:
-                    description: How many objects and streams were compared.
+                    description: The number of objects and data streams that were compared.
                     format: int64
                     type: integer
                   message:
-                    description: What differed, or what was compared.
+                    description: A summary of what was compared, or of the differences found.
                     type: string
                   passed:
-                    description: Whether everything was as it had been.
+                    description: Whether verification succeeded.
                     type: boolean
                   time:
-                    description: When it ended.
+                    description: The time verification finished.
                     format: date-time
                     type: string
                 type: object

@@ -18,22 +18,22 @@ spec:
     - jsonPath: '.status.conditions[?(@.type=="Ready")].status'
       name: Ready
       type: string
-    - description: How many verified runs are kept, the newest ones. Without retention and gfs, all are.
+    - description: The number of most recent verified runs to keep. If neither retention nor gfs is set, all runs are kept.
       jsonPath: .spec.retention
       name: RETENTION
       priority: 0
       type: integer
-    - description: 'When runs start, as a cron expression such as "0 3 * * *". Without it, they are started by hand.'
+    - description: 'The schedule in cron format, such as "0 3 * * *". If omitted, create BackupRuns manually.'
       jsonPath: .spec.schedule
       name: SCHEDULE
       priority: 0
       type: string
-    - description: The namespace whose objects are backed up.
+    - description: The namespace to back up. Shorthand for an entry in sources with that namespace.
       jsonPath: .spec.source
       name: SOURCE
       priority: 0
       type: string
-    - description: 'When the newest verified run was started. Files in Git have no test: there it is the newest run.'
+    - description: The start time of the latest verified run. For a Git location, where runs are not verified, that of the latest run.
       jsonPath: .status.lastVerifiedTime
       name: Last Verified
       priority: 0
@@ -49,35 +49,39 @@ spec:
             properties:
               concurrencyPolicy:
                 default: Forbid
-                description: 'When it is time while another run goes on: Allow starts the new one beside it, Forbid skips it, Replace ends the old one.'
+                description: 'How to treat a run that is due while another is in progress: Allow runs them concurrently, Forbid skips the new run, and Replace cancels the old one.'
                 enum:
                 - Allow
                 - Forbid
                 - Replace
                 type: string
               gfs:
-                description: Keeps one verified run for each of these periods, beside those that retention keeps.
+                description: 'Grandfather-father-son retention: keeps one verified run per period, in addition to the runs that retention keeps.'
                 properties:
                   daily:
                     default: 0
+                    description: The number of days for which one run is kept.
                     format: int32
                     maximum: 2147483647
                     minimum: 0
                     type: integer
                   monthly:
                     default: 0
+                    description: The number of months for which one run is kept.
                     format: int32
                     maximum: 2147483647
                     minimum: 0
                     type: integer
                   weekly:
                     default: 0
+                    description: The number of weeks for which one run is kept.
                     format: int32
                     maximum: 2147483647
                     minimum: 0
                     type: integer
                   yearly:
                     default: 0
+                    description: The number of years for which one run is kept.
                     format: int32
                     maximum: 2147483647
                     minimum: 0
@@ -87,45 +91,45 @@ spec:
                 - message: say for how many days, weeks, months or years one run is kept
                   rule: 'self.daily + self.weekly + self.monthly + self.yearly > 0'
               locationRef:
-                description: 'The BackupLocation in this namespace that the copies go to. By default it is the operator''s own.'
+                description: 'The BackupLocation in this namespace that stores the backups. Defaults to the operator''s default location.'
                 properties:
                   name:
                     type: string
                 type: object
               retention:
-                description: How many verified runs are kept, the newest ones. Without retention and gfs, all are.
+                description: The number of most recent verified runs to keep. If neither retention nor gfs is set, all runs are kept.
                 format: int32
                 maximum: 2147483647
                 minimum: 1
                 type: integer
               schedule:
-                description: 'When runs start, as a cron expression such as "0 3 * * *". Without it, they are started by hand.'
+                description: 'The schedule in cron format, such as "0 3 * * *". If omitted, create BackupRuns manually.'
                 type: string
               source:
-                description: The namespace whose objects are backed up.
+                description: The namespace to back up. Shorthand for an entry in sources with that namespace.
                 type: string
               sources:
-                description: 'What is backed up, in the long form: namespaces, selected objects, the whole cluster, volumes, databases.'
+                description: 'What to back up: namespaces, selected objects, the whole cluster, volumes or the output of commands.'
                 items:
                   properties:
                     cluster:
                       default: false
-                      description: Backs up all namespaces and what is in none.
+                      description: If true, backs up all namespaces and all cluster-scoped objects.
                       type: boolean
                     command:
-                      description: What a command in a container writes, such as the dump of a database.
+                      description: Backs up the output of a command that runs in a container, such as a database dump.
                       properties:
                         container:
-                          description: The container in that pod. By default the first one.
+                          description: The container in the selected pod. Defaults to the first container.
                           type: string
                         dump:
-                          description: 'Writes the data to its standard output, such as [pg_dump, -Fc, shop].'
+                          description: 'The command that writes the data to standard output, such as [pg_dump, -Fc, shop].'
                           items:
                             type: string
                           minItems: 1
                           type: array
                         env:
-                          description: 'The environment of that pod''s container.'
+                          description: Environment variables for the container of the temporary pod.
                           items:
                             properties:
                               name:
@@ -187,19 +191,19 @@ spec:
                             type: object
                           type: array
                         image:
-                          description: The image of a pod that is started for the commands, and deleted after them.
+                          description: The image of a temporary pod that is created to run the commands. Mutually exclusive with podSelector.
                           type: string
                         name:
                           allOf:
                           - pattern: '^[^/]+$'
-                          description: What it is called in the backup, without a slash.
+                          description: The name under which the output is stored in the backup. Must not contain a slash.
                           pattern: '\S'
                           type: string
                         namespace:
-                          description: 'By default the Backup''s own namespace.'
+                          description: 'The namespace of the pod. Defaults to the Backup''s namespace.'
                           type: string
                         podSelector:
-                          description: 'Finds the pod that the commands run in: the first one that is ready.'
+                          description: Selects an existing pod to run the commands in. The first ready pod is used. Mutually exclusive with image.
                           properties:
                             matchExpressions:
                               items:
@@ -220,7 +224,7 @@ spec:
                               type: object
                           type: object
                         restore:
-                          description: 'Reads the data from its standard input, such as [pg_restore, -d, shop].'
+                          description: 'The command that reads the data from standard input during a restore, such as [pg_restore, -d, shop].'
                           items:
                             type: string
                           type: array
@@ -232,25 +236,25 @@ spec:
                       - message: 'say where it runs: in a pod that podSelector finds, or in one of its own with image'
                         rule: 'has(self.podSelector) != has(self.image)'
                     excludedResources:
-                      description: All resources but these.
+                      description: The resources to exclude, in the same format as resources.
                       items:
                         pattern: '\S'
                         type: string
                       type: array
                     namespaces:
-                      description: 'Namespaces whose objects are backed up, and the namespaces themselves. By default it is the Backup''s own, unless cluster is true.'
+                      description: 'The namespaces to back up, including the Namespace objects. Defaults to the Backup''s namespace, unless cluster is true.'
                       items:
                         pattern: '\S'
                         type: string
                       type: array
                     resources:
-                      description: 'Only these resources, such as deployments.apps, secrets or *.example.com. By default it is all but those that a cluster makes anew: Events, Leases, Nodes, endpoints of Services, requests for certificates, and the runs of backups.'
+                      description: 'The resources to back up, such as deployments.apps, secrets or *.example.com. Defaults to all except those that a cluster regenerates: Events, Leases, Nodes, Service endpoints, certificate signing requests and BackupRuns.'
                       items:
                         pattern: '\S'
                         type: string
                       type: array
                     selector:
-                      description: Only objects with these labels.
+                      description: A label selector that restricts the objects to back up.
                       properties:
                         matchExpressions:
                           items:
@@ -271,18 +275,18 @@ spec:
                           type: object
                       type: object
                     volume:
-                      description: The files or a snapshot of a PersistentVolumeClaim.
+                      description: Backs up a PersistentVolumeClaim, as a volume snapshot or by copying its files.
                       properties:
                         claimName:
-                          description: 'The PersistentVolumeClaim''s name.'
+                          description: The name of the PersistentVolumeClaim.
                           pattern: '\S'
                           type: string
                         image:
                           default: 'docker.io/library/busybox:1.37'
-                          description: 'The image of the pod that reads and writes the files. It needs sh, sleep and tar. The default value selects the operator''s data mover image, if one is configured.'
+                          description: 'The image of the data mover pod, which reads and writes the files. It must provide sh, sleep and tar. The default value selects the operator''s data mover image, if one is configured.'
                           type: string
                         namespace:
-                          description: 'By default the Backup''s own namespace.'
+                          description: 'The namespace of the PersistentVolumeClaim. Defaults to the Backup''s namespace.'
                           type: string
                       required:
                       - claimName
@@ -295,25 +299,25 @@ spec:
                 minItems: 1
                 type: array
               startingDeadlineSeconds:
-                description: How late a run may start, in seconds. A run that is later counts as missed. There is no limit by default.
+                description: The deadline in seconds for starting a run after its scheduled time. A later run counts as missed. Defaults to no deadline.
                 format: int64
                 minimum: 0
                 type: integer
               suspend:
                 default: false
-                description: No runs are started while this is true.
+                description: If true, no scheduled runs are started.
                 type: boolean
               takeover:
-                description: Applies retention also to the runs of other clusters, which are kept otherwise.
+                description: Extends retention to runs that other clusters wrote to the location. By default, those runs are never deleted.
                 properties:
                   by:
-                    description: 'The cluster that takes over: the UID of its namespace kube-system. In any other cluster the takeover has no effect.'
+                    description: The cluster that takes over, identified by the UID of its kube-system namespace. The takeover has no effect in any other cluster.
                     type: string
                     x-kubernetes-validations:
                     - message: must not be blank
                       rule: 'self.matches(''\\S'')'
                   from:
-                    description: The UIDs of the clusters whose runs it takes over; unknown stands for runs that record no cluster.
+                    description: The clusters whose backups are taken over, identified by the UIDs of their kube-system namespaces. Use unknown for backups that record no cluster.
                     items:
                       pattern: '\S'
                       type: string
@@ -324,7 +328,7 @@ spec:
                 - from
                 type: object
               timeZone:
-                description: The time zone of the schedule, such as Europe/Berlin. The default is UTC.
+                description: The time zone of the schedule, such as Europe/Berlin. Defaults to UTC.
                 type: string
             type: object
             x-kubernetes-validations:
@@ -372,26 +376,26 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               lastScheduleTime:
-                description: When a run was due last.
+                description: The last time a run was due.
                 format: date-time
                 type: string
               lastVerifiedTime:
-                description: 'When the newest verified run was started. Files in Git have no test: there it is the newest run.'
+                description: The start time of the latest verified run. For a Git location, where runs are not verified, that of the latest run.
                 format: date-time
                 type: string
               missedRuns:
-                description: Runs that were due and did not start in time.
+                description: The number of scheduled runs that did not start in time.
                 format: int64
                 type: integer
               nextScheduleTime:
-                description: When the next run is due.
+                description: The next time a run is due.
                 format: date-time
                 type: string
               observedGeneration:
                 format: int64
                 type: integer
               runs:
-                description: BackupRuns that are verified.
+                description: The number of verified BackupRuns.
                 format: int32
                 maximum: 2147483647
                 minimum: -2147483648

@@ -16,12 +16,12 @@ spec:
     - jsonPath: '.status.conditions[?(@.type=="Ready")].status'
       name: Ready
       type: string
-    - description: 'The Backup''s name, which need not exist any more. One of another namespace is named namespace/name.'
+    - description: The name of the Backup to restore from, or namespace/name for a Backup of another namespace. The Backup object does not have to exist.
       jsonPath: .spec.backup
       name: BACKUP
       priority: 0
       type: string
-    - description: What it does now, or what became of it.
+    - description: A human-readable description of the current step or the result.
       jsonPath: .status.progress
       name: Progress
       priority: 0
@@ -36,7 +36,7 @@ spec:
           spec:
             properties:
               backup:
-                description: 'The Backup''s name, which need not exist any more. One of another namespace is named namespace/name.'
+                description: The name of the Backup to restore from, or namespace/name for a Backup of another namespace. The Backup object does not have to exist.
                 type: string
                 x-kubernetes-validations:
                 - message: must not be blank
@@ -49,11 +49,11 @@ spec:
                   - Skip
                   - Update
                   type: string
-                description: 'Other policies for some resources, such as deployments.apps. With volumes: Recreate the files of claims that are there are replaced, with commands: Update data are restored into pods that were there before.'
+                description: 'Overrides conflictPolicy per resource, such as deployments.apps. {volumes: Recreate} replaces the files of existing PVCs. {commands: Update} runs restore commands in pods that existed before the restore.'
                 type: object
               conflictPolicy:
                 default: Skip
-                description: 'What happens to an object that is there and differs: Skip leaves it, Update makes it as it was, Recreate deletes it first, Fail ends the restore before anything is changed. Namespaces, volumes, claims, definitions, accounts and roles are never deleted; a claim that is there keeps its files.'
+                description: 'How to treat an existing object that differs from the backup: Skip leaves it, Update overwrites it, Recreate deletes and recreates it, and Fail aborts the restore before anything is changed. Namespaces, PVs, PVCs, CRDs, service accounts and RBAC objects are never deleted, and an existing PVC keeps its files.'
                 enum:
                 - Fail
                 - Recreate
@@ -62,16 +62,16 @@ spec:
                 type: string
               dryRun:
                 default: false
-                description: Changes nothing; the status shows what would be changed.
+                description: If true, nothing is changed, and the status reports what would be changed.
                 type: boolean
               excludedResources:
-                description: All resources but these.
+                description: The resources to exclude, in the same format as resources.
                 items:
                   pattern: '\S'
                   type: string
                 type: array
               locationRef:
-                description: 'The BackupLocation in this namespace that has the copy. By default it is the operator''s own.'
+                description: 'The BackupLocation in this namespace that stores the backup. Defaults to the operator''s default location.'
                 properties:
                   name:
                     type: string
@@ -79,25 +79,25 @@ spec:
               namespaceMapping:
                 additionalProperties:
                   type: string
-                description: Namespaces to restore into, by those that the objects were in.
+                description: Maps namespaces in the backup to the namespaces to restore them into.
                 type: object
               namespaces:
-                description: Only what was in these namespaces.
+                description: The namespaces to restore, by their names in the backup. Defaults to everything in the backup.
                 items:
                   pattern: '\S'
                   type: string
                 type: array
               resources:
-                description: 'Only these resources, such as deployments.apps, secrets or *.example.com. The files of volumes are called volumes here, and what commands have written commands.'
+                description: 'The resources to restore, such as deployments.apps, secrets or *.example.com. Use volumes for volume data and commands for the output of commands. Defaults to all.'
                 items:
                   pattern: '\S'
                   type: string
                 type: array
               run:
-                description: 'The BackupRun''s name. By default it is the newest verified run.'
+                description: The name of the BackupRun to restore. Defaults to the latest verified run.
                 type: string
               selector:
-                description: Only objects with these labels.
+                description: A label selector that restricts the objects to restore.
                 properties:
                   matchExpressions:
                     items:
@@ -118,7 +118,7 @@ spec:
                     type: object
                 type: object
               statusOf:
-                description: Resources whose status is restored too, such as certificates.example.com.
+                description: The resources whose status is also restored, such as certificates.example.com.
                 items:
                   pattern: '\S'
                   type: string
@@ -129,22 +129,22 @@ spec:
           status:
             properties:
               changes:
-                description: 'What is changed, or would be, and what failed: the first hundred.'
+                description: The first 100 changes and failures. For a dry run, the changes that would be made.
                 items:
                   properties:
                     action:
-                      description: 'Created, Updated, Recreated, Restored, Skipped or Failed.'
+                      description: 'The outcome: Created, Updated, Recreated, Restored, Skipped or Failed.'
                       type: string
                     detail:
-                      description: Fields that differ, or the cause.
+                      description: The fields that differ, or the reason for the outcome.
                       type: string
                     object:
-                      description: Such as deployments.apps/shop/web.
+                      description: The resource, namespace and name of the object, such as deployments.apps/shop/web.
                       type: string
                   type: object
                 type: array
               completionTime:
-                description: When it ended. It does not begin again.
+                description: The time the restore finished. A finished Restore does not run again.
                 format: date-time
                 type: string
               conditions:
@@ -187,24 +187,24 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               created:
-                description: How many of them were made.
+                description: The number of objects created.
                 format: int64
                 type: integer
               failed:
-                description: How many could not be restored.
+                description: The number of objects that could not be restored.
                 format: int64
                 type: integer
               failure:
-                description: Why it was given up, if it was.
+                description: The cause of the failure, if the restore failed permanently.
                 properties:
                   message:
-                    description: In a sentence.
+                    description: A human-readable description of the failure.
                     type: string
                   reason:
-                    description: In one word, such as NoSpace.
+                    description: A machine-readable CamelCase reason, such as NoSpace.
                     type: string
                   time:
-                    description: When it was given up.
+                    description: The time of the failure.
                     format: date-time
                     type: string
                 type: object
@@ -212,31 +212,31 @@ spec:
                 format: int64
                 type: integer
               progress:
-                description: What it does now, or what became of it.
+                description: A human-readable description of the current step or the result.
                 type: string
               restarts:
-                description: How often the operator stopped while it worked on the Restore. The third time fails it.
+                description: The number of times the operator restarted during the restore. The third restart fails the restore.
                 format: int32
                 maximum: 2147483647
                 minimum: -2147483648
                 type: integer
               run:
-                description: The BackupRun that is restored.
+                description: The name of the BackupRun being restored.
                 type: string
               skipped:
-                description: How many were there already, or are never restored.
+                description: The number of objects skipped because they already existed or are never restored.
                 format: int64
                 type: integer
               total:
-                description: How many objects are to be restored.
+                description: The number of objects to restore.
                 format: int64
                 type: integer
               updated:
-                description: How many were changed or made again.
+                description: The number of objects updated or recreated.
                 format: int64
                 type: integer
               warnings:
-                description: 'What needs attention although nothing failed, such as a changed node port, a pending PVC or a filter that matches nothing: the first hundred.'
+                description: The first 100 warnings, such as a changed node port, a pending PVC or a filter that matches nothing.
                 items:
                   type: string
                 type: array

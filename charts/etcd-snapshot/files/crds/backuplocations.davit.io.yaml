@@ -16,7 +16,7 @@ spec:
     - jsonPath: '.status.conditions[?(@.type=="Ready")].status'
       name: Ready
       type: string
-    - description: 'The server''s address. By default it is that of Amazon''s region.'
+    - description: The URL of the S3 server. Defaults to the Amazon S3 endpoint of the region.
       jsonPath: .spec.s3.endpoint
       name: ENDPOINT
       priority: 0
@@ -31,10 +31,10 @@ spec:
           spec:
             properties:
               directory:
-                description: A directory below the one that the operator keeps backups in, such as a mounted volume.
+                description: 'Stores backups in a subdirectory of the operator''s backup directory, which is typically a mounted volume.'
                 properties:
                   path:
-                    description: 'Relative, such as team-a.'
+                    description: 'The path relative to the operator''s backup directory, such as team-a.'
                     type: string
                     x-kubernetes-validations:
                     - message: must not be blank
@@ -43,13 +43,13 @@ spec:
                 - path
                 type: object
               encryption:
-                description: 'What copies are encrypted with. By default the operator makes a key and keeps it in the Secret davit-backup-key of this namespace: save it elsewhere, too.'
+                description: The key that encrypts the backups. By default, the operator generates a key and stores it in the Secret davit-backup-key in this namespace. Keep a copy of that Secret outside the cluster.
                 properties:
                   kms:
-                    description: 'A plugin for Kubernetes'' KMS v2 API.'
+                    description: A key management service, accessed through a Kubernetes KMS v2 plugin. Mutually exclusive with secretRef.
                     properties:
                       endpoint:
-                        description: 'Its socket, such as unix:///run/kms.sock.'
+                        description: 'The socket of the KMS plugin, such as unix:///run/kms.sock.'
                         type: string
                         x-kubernetes-validations:
                         - message: must not be blank
@@ -58,7 +58,7 @@ spec:
                     - endpoint
                     type: object
                   secretRef:
-                    description: A Secret with key, 32 random bytes, or with password, any text of 12 characters or more.
+                    description: A Secret in this namespace that contains either key (32 random bytes) or password (at least 12 characters). Mutually exclusive with kms.
                     properties:
                       name:
                         type: string
@@ -68,22 +68,23 @@ spec:
                 - message: 'say where the key is: in a Secret or in a key management service'
                   rule: 'has(self.secretRef) != has(self.kms)'
               git:
-                description: A Git repository that gets objects as plain YAML files. Secrets are left out.
+                description: Exports objects to a Git repository as plain YAML files. Secrets are omitted.
                 properties:
                   branch:
                     default: main
+                    description: The branch to push to.
                     type: string
                   path:
-                    description: The folder in the repository that gets the files.
+                    description: The directory in the repository to write the files to. Defaults to the root.
                     type: string
                   secretRef:
-                    description: A Secret with username and password, or a token as password.
+                    description: A Secret in this namespace with the keys username and password. The password can be an access token.
                     properties:
                       name:
                         type: string
                     type: object
                   url:
-                    description: 'Such as https://git.example.com/ops/cluster.git.'
+                    description: 'The URL of the repository, such as https://git.example.com/ops/cluster.git.'
                     type: string
                     x-kubernetes-validations:
                     - message: must not be blank
@@ -95,30 +96,31 @@ spec:
                 description: 'If true, the location is used only for restores: nothing is written or deleted.'
                 type: boolean
               s3:
-                description: A bucket of Amazon S3 or of another server with its API.
+                description: Stores backups in a bucket of Amazon S3 or an S3-compatible server.
                 properties:
                   bucket:
+                    description: The name of the bucket.
                     type: string
                     x-kubernetes-validations:
                     - message: must not be blank
                       rule: 'self.matches(''\\S'')'
                   caBundle:
-                    description: 'The certificates that the server''s is trusted by, as PEM.'
+                    description: 'PEM-encoded CA certificates used to verify the server''s certificate.'
                     type: string
                   endpoint:
-                    description: 'The server''s address. By default it is that of Amazon''s region.'
+                    description: The URL of the S3 server. Defaults to the Amazon S3 endpoint of the region.
                     type: string
                   forcePathStyle:
-                    description: 'Whether the bucket is part of the URL''s path instead of its host name. The default is true with an endpoint, and false without.'
+                    description: Whether to use path-style instead of virtual-hosted-style URLs. Defaults to true if endpoint is set, and to false otherwise.
                     type: boolean
                   prefix:
-                    description: The beginning of all names in the bucket, such as clusters/west.
+                    description: The prefix of all object keys in the bucket, such as clusters/west.
                     type: string
                   region:
-                    description: By default us-east-1.
+                    description: The region of the bucket. Defaults to us-east-1.
                     type: string
                   secretRef:
-                    description: 'A Secret with accessKeyId, secretAccessKey and optionally sessionToken. By default credentials come from the operator''s environment.'
+                    description: 'A Secret in this namespace with the keys accessKeyId, secretAccessKey and optionally sessionToken. Defaults to the credentials in the operator''s environment.'
                     properties:
                       name:
                         type: string
@@ -177,13 +179,13 @@ spec:
                 format: int64
                 type: integer
               runs:
-                description: Runs that are there, of all Backups.
+                description: The number of runs in the location, across all Backups.
                 format: int32
                 maximum: 2147483647
                 minimum: -2147483648
                 type: integer
               storedBytes:
-                description: The size of everything in the location, in bytes.
+                description: The total size of the data in the location, in bytes.
                 format: int64
                 type: integer
             type: object

@@ -16,7 +16,7 @@ spec:
     - jsonPath: '.status.conditions[?(@.type=="Ready")].status'
       name: Ready
       type: string
-    - description: What happens now, or how the cluster is.
+    - description: A human-readable description of the current step or the state of the etcd cluster.
       jsonPath: .status.state
       name: State
       priority: 0
@@ -34,25 +34,25 @@ spec:
                 anyOf:
                 - type: integer
                 - type: string
-                description: Members are defragmented when that gives back so much, one after the other and the leader last. The default is 100Mi.
+                description: The reclaimable space above which a member is defragmented. Members are defragmented one at a time, the leader last. Defaults to 100Mi.
                 pattern: '^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$'
                 x-kubernetes-int-or-string: true
               endNoSpace:
                 default: true
-                description: 'Ends a NOSPACE alarm: compacts, defragments all members, and disarms it. The history of keys until then is gone.'
+                description: If true, recovers from a NOSPACE alarm by compacting, defragmenting all members and disarming the alarm. Compaction discards the history of all keys.
                 type: boolean
               etcd:
-                description: 'Name all members here: each is looked after for itself.'
+                description: The etcd cluster to maintain. List the endpoints of all members, because each is defragmented individually.
                 properties:
                   endpoints:
-                    description: 'The client URLs of its members, such as https://10.0.0.1:2379. A snapshot is taken from one of them: the first that answers.'
+                    description: 'The client URLs of the etcd members, such as https://10.0.0.1:2379. A snapshot is taken from the first member that responds.'
                     items:
                       pattern: '\S'
                       type: string
                     minItems: 1
                     type: array
                   secretRef:
-                    description: A Secret with ca.crt, tls.crt and tls.key for TLS, and with username and password if etcd has authentication enabled.
+                    description: A Secret in this namespace with the keys ca.crt, tls.crt and tls.key for TLS, and username and password if etcd has authentication enabled.
                     properties:
                       name:
                         type: string
@@ -105,28 +105,29 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               lastDefragmentTime:
-                description: When a member was defragmented last.
+                description: The last time a member was defragmented.
                 format: date-time
                 type: string
               members:
-                description: Members as they were last.
+                description: The last observed state of each member.
                 items:
                   properties:
                     endpoint:
+                      description: The client URL of the member.
                       type: string
                     leader:
-                      description: Whether it leads the others.
+                      description: Whether the member is the leader.
                       type: boolean
                     reclaimableMiB:
-                      description: How much of it defragmentation would give back, in MiB.
+                      description: The space that defragmentation would reclaim, in MiB.
                       format: int64
                       type: integer
                     sizeMiB:
-                      description: The size of its database, in MiB.
+                      description: 'The size of the member''s database, in MiB.'
                       format: int64
                       type: integer
                     version:
-                      description: Of etcd, such as 3.6.5.
+                      description: The etcd version of the member, such as 3.6.5.
                       type: string
                   type: object
                 type: array
@@ -134,7 +135,7 @@ spec:
                 format: int64
                 type: integer
               state:
-                description: What happens now, or how the cluster is.
+                description: A human-readable description of the current step or the state of the etcd cluster.
                 type: string
             type: object
         required:

@@ -16,12 +16,12 @@ spec:
     - jsonPath: '.status.conditions[?(@.type=="Ready")].status'
       name: Ready
       type: string
-    - description: The EtcdSnapshotSchedule whose snapshots are restored. It need not exist any more.
+    - description: The name of the EtcdSnapshotSchedule to restore from. The object does not have to exist.
       jsonPath: .spec.schedule
       name: SCHEDULE
       priority: 0
       type: string
-    - description: What happens now, or what became of it.
+    - description: A human-readable description of the current step or the result.
       jsonPath: .status.progress
       name: Progress
       priority: 0
@@ -36,17 +36,17 @@ spec:
           spec:
             properties:
               etcd:
-                description: The cluster that has lost one member, and goes on without it.
+                description: A running etcd cluster in which to replace one lost member. Mutually exclusive with schedule and snapshot.
                 properties:
                   endpoints:
-                    description: 'The client URLs of its members, such as https://10.0.0.1:2379. A snapshot is taken from one of them: the first that answers.'
+                    description: 'The client URLs of the etcd members, such as https://10.0.0.1:2379. A snapshot is taken from the first member that responds.'
                     items:
                       pattern: '\S'
                       type: string
                     minItems: 1
                     type: array
                   secretRef:
-                    description: A Secret with ca.crt, tls.crt and tls.key for TLS, and with username and password if etcd has authentication enabled.
+                    description: A Secret in this namespace with the keys ca.crt, tls.crt and tls.key for TLS, and username and password if etcd has authentication enabled.
                     properties:
                       name:
                         type: string
@@ -56,32 +56,32 @@ spec:
                 type: object
               image:
                 default: 'docker.io/library/busybox:1.37'
-                description: The image of the pods that write into the claims. It has the commands sh and sleep.
+                description: The image of the pods that write to the PersistentVolumeClaims. It must provide sh and sleep.
                 type: string
               locationRef:
-                description: 'The BackupLocation in this namespace that has the snapshots. By default it is the operator''s own.'
+                description: 'The BackupLocation in this namespace that stores the snapshots. Defaults to the operator''s default location.'
                 properties:
                   name:
                     type: string
                 type: object
               members:
-                description: All members of the restored cluster, or the one that was lost.
+                description: All members of the cluster to restore or, if etcd is set, the one member to replace.
                 items:
                   properties:
                     claimName:
-                      description: The PersistentVolumeClaim in this namespace that has its data. No pod may use it meanwhile.
+                      description: 'The PersistentVolumeClaim in this namespace that holds the member''s data. No pod may use it during the restore.'
                       type: string
                     directory:
-                      description: The data directory in that volume, such as default.etcd. By default it is the volume itself.
+                      description: The data directory within the volume, such as default.etcd. Defaults to the root of the volume.
                       pattern: '^[A-Za-z0-9][A-Za-z0-9._-]*(/[A-Za-z0-9][A-Za-z0-9._-]*)*$'
                       type: string
                     name:
-                      description: 'As etcd''s --name.'
+                      description: 'The name of the member, as in etcd''s --name flag.'
                       maxLength: 253
                       pattern: '\S'
                       type: string
                     peerURLs:
-                      description: 'As etcd''s --initial-advertise-peer-urls, such as http://etcd-0.etcd.shop.svc:2380.'
+                      description: 'The peer URLs of the member, as in etcd''s --initial-advertise-peer-urls flag, such as http://etcd-0.etcd.shop.svc:2380.'
                       items:
                         pattern: '\S'
                         type: string
@@ -96,20 +96,20 @@ spec:
                 type: array
               overwrite:
                 default: false
-                description: Deletes the data that members have. By default nothing is restored over them.
+                description: 'If true, deletes the members'' existing data. By default, existing data is never overwritten.'
                 type: boolean
               schedule:
-                description: The EtcdSnapshotSchedule whose snapshots are restored. It need not exist any more.
+                description: The name of the EtcdSnapshotSchedule to restore from. The object does not have to exist.
                 type: string
               snapshot:
-                description: The EtcdSnapshot. By default it is the newest verified one of the schedule.
+                description: The name of the EtcdSnapshot to restore. Defaults to the latest verified snapshot of the schedule.
                 type: string
               toRevision:
-                description: Leaves out what was changed after this revision of etcd.
+                description: Restores up to this etcd revision and omits later changes. Mutually exclusive with toTime.
                 format: int64
                 type: integer
               toTime:
-                description: 'Omits the changes that were made after this time, such as 2026-03-01T12:00:00Z.'
+                description: 'Restores up to this time, such as 2026-03-01T12:00:00Z, and omits later changes. Mutually exclusive with toRevision.'
                 format: date-time
                 type: string
             type: object
@@ -125,7 +125,7 @@ spec:
           status:
             properties:
               completionTime:
-                description: When it ended. It does not begin again.
+                description: The time the restore finished. A finished EtcdRestore does not run again.
                 format: date-time
                 type: string
               conditions:
@@ -168,21 +168,21 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               failure:
-                description: Why it was given up, if it was.
+                description: The cause of the failure, if the restore failed permanently.
                 properties:
                   message:
-                    description: In a sentence.
+                    description: A human-readable description of the failure.
                     type: string
                   reason:
-                    description: In one word, such as NoSpace.
+                    description: A machine-readable CamelCase reason, such as NoSpace.
                     type: string
                   time:
-                    description: When it was given up.
+                    description: The time of the failure.
                     format: date-time
                     type: string
                 type: object
               members:
-                description: The members that are done.
+                description: The names of the members that have been restored.
                 items:
                   type: string
                 type: array
@@ -190,20 +190,20 @@ spec:
                 format: int64
                 type: integer
               progress:
-                description: What happens now, or what became of it.
+                description: A human-readable description of the current step or the result.
                 type: string
               restarts:
-                description: How often the operator stopped while it worked on the restore. The third time fails it.
+                description: The number of times the operator restarted during the restore. The third restart fails the restore.
                 format: int32
                 maximum: 2147483647
                 minimum: -2147483648
                 type: integer
               revision:
-                description: The last revision of the lost cluster that is back.
+                description: The last revision of the original cluster that was restored.
                 format: int64
                 type: integer
               snapshot:
-                description: The EtcdSnapshot that is restored.
+                description: The name of the EtcdSnapshot being restored.
                 type: string
             type: object
         required:

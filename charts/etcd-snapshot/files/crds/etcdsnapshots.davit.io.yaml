@@ -16,12 +16,12 @@ spec:
     - jsonPath: '.status.conditions[?(@.type=="Ready")].status'
       name: Ready
       type: string
-    - description: What happens now, or what became of it.
+    - description: A human-readable description of the current step or the result.
       jsonPath: .status.progress
       name: Progress
       priority: 0
       type: string
-    - description: The last revision of etcd that is in it.
+    - description: The last etcd revision in the snapshot.
       jsonPath: .status.revision
       name: REVISION
       priority: 0
@@ -37,17 +37,17 @@ spec:
             default: {}
             properties:
               etcd:
-                description: The cluster that it is of. Without it, it is of what davit up keeps its objects in itself.
+                description: The etcd cluster to snapshot. If omitted, the snapshot is of the store of davit up itself.
                 properties:
                   endpoints:
-                    description: 'The client URLs of its members, such as https://10.0.0.1:2379. A snapshot is taken from one of them: the first that answers.'
+                    description: 'The client URLs of the etcd members, such as https://10.0.0.1:2379. A snapshot is taken from the first member that responds.'
                     items:
                       pattern: '\S'
                       type: string
                     minItems: 1
                     type: array
                   secretRef:
-                    description: A Secret with ca.crt, tls.crt and tls.key for TLS, and with username and password if etcd has authentication enabled.
+                    description: A Secret in this namespace with the keys ca.crt, tls.crt and tls.key for TLS, and username and password if etcd has authentication enabled.
                     properties:
                       name:
                         type: string
@@ -56,19 +56,19 @@ spec:
                 - endpoints
                 type: object
               locationRef:
-                description: 'The BackupLocation in this namespace that the copy goes to. By default it is the operator''s own.'
+                description: 'The BackupLocation in this namespace that stores the snapshot. Defaults to the operator''s default location.'
                 properties:
                   name:
                     type: string
                 type: object
               scheduleRef:
-                description: The EtcdSnapshotSchedule that it belongs to, if there is one.
+                description: The EtcdSnapshotSchedule that this snapshot belongs to, if any.
                 properties:
                   name:
                     type: string
                 type: object
               scheduledTime:
-                description: When it was due, if a schedule started it.
+                description: The time the snapshot was due. Set only for scheduled snapshots.
                 format: date-time
                 type: string
             type: object
@@ -79,7 +79,7 @@ spec:
                 format: int64
                 type: integer
               completionTime:
-                description: When it was complete, and restored for a test.
+                description: The time the snapshot completed, including verification.
                 format: date-time
                 type: string
               conditions:
@@ -122,19 +122,19 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               endpoint:
-                description: The member that it is from.
+                description: The client URL of the member that the snapshot was taken from.
                 type: string
               failure:
-                description: Why there is none, if it was given up.
+                description: The cause of the failure, if the snapshot failed permanently.
                 properties:
                   message:
-                    description: In a sentence.
+                    description: A human-readable description of the failure.
                     type: string
                   reason:
-                    description: In one word, such as NoSpace.
+                    description: A machine-readable CamelCase reason, such as NoSpace.
                     type: string
                   time:
-                    description: When it was given up.
+                    description: The time of the failure.
                     format: date-time
                     type: string
                 type: object
@@ -142,41 +142,41 @@ spec:
                 format: int64
                 type: integer
               progress:
-                description: What happens now, or what became of it.
+                description: A human-readable description of the current step or the result.
                 type: string
               restarts:
-                description: How often the operator stopped while it worked on the snapshot. The third time fails it.
+                description: The number of times the operator restarted while taking the snapshot. The third restart fails the snapshot.
                 format: int32
                 maximum: 2147483647
                 minimum: -2147483648
                 type: integer
               revision:
-                description: The last revision of etcd that is in it.
+                description: The last etcd revision in the snapshot.
                 format: int64
                 type: integer
               startTime:
-                description: When it was started.
+                description: The time the snapshot started.
                 format: date-time
                 type: string
               storedBytes:
-                description: By how many bytes the location has grown.
+                description: The number of bytes that this snapshot added to the location.
                 format: int64
                 type: integer
               verification:
-                description: What became of restoring it for a test.
+                description: The result of verifying the snapshot with a test restore.
                 properties:
                   compared:
-                    description: How many objects and streams were compared.
+                    description: The number of objects and data streams that were compared.
                     format: int64
                     type: integer
                   message:
-                    description: What differed, or what was compared.
+                    description: A summary of what was compared, or of the differences found.
                     type: string
                   passed:
-                    description: Whether everything was as it had been.
+                    description: Whether verification succeeded.
                     type: boolean
                   time:
-                    description: When it ended.
+                    description: The time verification finished.
                     format: date-time
                     type: string
                 type: object

@@ -16,17 +16,17 @@ spec:
     - jsonPath: '.status.conditions[?(@.type=="Ready")].status'
       name: Ready
       type: string
-    - description: 'When snapshots are taken, as a cron expression such as "0 * * * *".'
+    - description: 'The schedule in cron format, such as "0 * * * *".'
       jsonPath: .spec.schedule
       name: SCHEDULE
       priority: 0
       type: string
-    - description: When the newest verified snapshot was started.
+    - description: The start time of the latest verified snapshot.
       jsonPath: .status.lastVerifiedTime
       name: Last Verified
       priority: 0
       type: string
-    - description: The last revision of etcd that can be restored, as it was known last.
+    - description: The latest etcd revision known to be restorable.
       jsonPath: .status.restorableRevision
       name: Restorable
       priority: 0
@@ -41,17 +41,17 @@ spec:
           spec:
             properties:
               etcd:
-                description: The cluster that snapshots are taken of. Without it, they are of what davit up keeps its objects in itself.
+                description: The etcd cluster to snapshot. If omitted, the snapshots are of the store of davit up itself.
                 properties:
                   endpoints:
-                    description: 'The client URLs of its members, such as https://10.0.0.1:2379. A snapshot is taken from one of them: the first that answers.'
+                    description: 'The client URLs of the etcd members, such as https://10.0.0.1:2379. A snapshot is taken from the first member that responds.'
                     items:
                       pattern: '\S'
                       type: string
                     minItems: 1
                     type: array
                   secretRef:
-                    description: A Secret with ca.crt, tls.crt and tls.key for TLS, and with username and password if etcd has authentication enabled.
+                    description: A Secret in this namespace with the keys ca.crt, tls.crt and tls.key for TLS, and username and password if etcd has authentication enabled.
                     properties:
                       name:
                         type: string
@@ -61,42 +61,42 @@ spec:
                 type: object
               keepChanges:
                 default: true
-                description: 'With etcd: keeps each change after a snapshot, too, so that only the last seconds can be lost.'
+                description: If true, continuously records the changes after each snapshot, so that only the last few seconds can be lost. Applies only if etcd is set.
                 type: boolean
               locationRef:
-                description: 'The BackupLocation in this namespace that the copies go to. By default it is the operator''s own.'
+                description: 'The BackupLocation in this namespace that stores the snapshots. Defaults to the operator''s default location.'
                 properties:
                   name:
                     type: string
                 type: object
               retention:
                 default: 5
-                description: How many verified snapshots are kept, the newest ones.
+                description: The number of most recent verified snapshots to keep.
                 format: int32
                 maximum: 2147483647
                 minimum: 1
                 type: integer
               schedule:
-                description: 'When snapshots are taken, as a cron expression such as "0 * * * *".'
+                description: 'The schedule in cron format, such as "0 * * * *".'
                 type: string
                 x-kubernetes-validations:
                 - message: must not be blank
                   rule: 'self.matches(''\\S'')'
               suspend:
                 default: false
-                description: No snapshots are started while this is true. Changes are still kept.
+                description: If true, no snapshots are started. Changes are still recorded.
                 type: boolean
               takeover:
-                description: Applies retention also to the snapshots of other clusters, which are kept otherwise.
+                description: Extends retention to snapshots that other clusters wrote to the location. By default, those snapshots are never deleted.
                 properties:
                   by:
-                    description: 'The cluster that takes over: the UID of its namespace kube-system. In any other cluster the takeover has no effect.'
+                    description: The cluster that takes over, identified by the UID of its kube-system namespace. The takeover has no effect in any other cluster.
                     type: string
                     x-kubernetes-validations:
                     - message: must not be blank
                       rule: 'self.matches(''\\S'')'
                   from:
-                    description: The UIDs of the clusters whose runs it takes over; unknown stands for runs that record no cluster.
+                    description: The clusters whose backups are taken over, identified by the UIDs of their kube-system namespaces. Use unknown for backups that record no cluster.
                     items:
                       pattern: '\S'
                       type: string
@@ -107,7 +107,7 @@ spec:
                 - from
                 type: object
               timeZone:
-                description: The time zone of the schedule, such as Europe/Berlin. The default is UTC.
+                description: The time zone of the schedule, such as Europe/Berlin. Defaults to UTC.
                 type: string
             required:
             - schedule
@@ -154,26 +154,26 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               lastScheduleTime:
-                description: When a snapshot was due last.
+                description: The last time a snapshot was due.
                 format: date-time
                 type: string
               lastVerifiedTime:
-                description: When the newest verified snapshot was started.
+                description: The start time of the latest verified snapshot.
                 format: date-time
                 type: string
               missedSnapshots:
-                description: Snapshots that were due and did not start in time.
+                description: The number of scheduled snapshots that did not start in time.
                 format: int64
                 type: integer
               nextScheduleTime:
-                description: When the next one is due.
+                description: The next time a snapshot is due.
                 format: date-time
                 type: string
               observedGeneration:
                 format: int64
                 type: integer
               restorableRevision:
-                description: The last revision of etcd that can be restored, as it was known last.
+                description: The latest etcd revision known to be restorable.
                 format: int64
                 type: integer
             type: object

@@ -39,7 +39,7 @@ class ReferenceTest {
                 "properties",
                 "Spring properties",
                 PropertyReference.markdown(sources),
-                "| `retry.max-interval` | `Duration` | `5m` | Longest pause. |");
+                "| `retry.max-interval` | `Duration` | `5m` | Maximum delay between retries. |");
     }
 
     @Test

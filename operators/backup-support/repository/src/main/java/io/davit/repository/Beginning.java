@@ -12,11 +12,11 @@ import io.davit.repository.index.Contents;
 import io.davit.repository.pack.Blocks;
 import io.davit.repository.pack.KnownChunks;
 import io.davit.repository.pack.PackId;
+import io.davit.repository.pack.PackUsage;
 import io.davit.repository.pack.Packer;
 import io.davit.repository.run.Catalog;
 import io.davit.repository.run.Inspection;
 import io.davit.repository.run.Manifest;
-import io.davit.repository.run.Manifest.Pack;
 import io.davit.repository.run.Mark;
 import io.davit.repository.run.Run;
 import io.davit.repository.run.RunId;
@@ -64,7 +64,7 @@ final class Beginning {
         try {
             endOthers(id, slot);
             KnownChunks known = new KnownChunks();
-            Map<PackId, Pack> packs = find(id, known);
+            Map<PackId, PackUsage> packs = find(id, known);
             Packer packer = new Packer(place, secrets, writer, known, packs);
             return new Writer(place, documents, clock, id, cluster, slot, mark, new Cutter(secrets), packer);
         } catch (RuntimeException e) {
@@ -88,9 +88,9 @@ final class Beginning {
     }
 
     /** Takes the newest run of each series of the owner. Those of others would tell what others have. */
-    private Map<PackId, Pack> find(RunId id, KnownChunks known) {
+    private Map<PackId, PackUsage> find(RunId id, KnownChunks known) {
         Map<String, Long> good = goodPacks();
-        Map<PackId, Pack> packs = new HashMap<>();
+        Map<PackId, PackUsage> packs = new HashMap<>();
         Set<String> series = new HashSet<>();
         for (Run run : catalog.list(names.ofOwner(id.series())).runs()) {
             if (known.size() < MOST_KNOWN && series.add(run.id().series())) {
@@ -116,11 +116,11 @@ final class Beginning {
     }
 
     /** A run that is damaged is no reason not to make a new one. */
-    private void learn(RunId run, Map<String, Long> good, KnownChunks known, Map<PackId, Pack> packs) {
+    private void learn(RunId run, Map<String, Long> good, KnownChunks known, Map<PackId, PackUsage> packs) {
         try {
             for (Slot slot : catalog.slots(names.of(run))) {
                 Manifest manifest = catalog.manifest(slot);
-                Map<PackId, Pack> fit = new HashMap<>(manifest.packs());
+                Map<PackId, PackUsage> fit = new HashMap<>(manifest.packs());
                 fit.entrySet()
                         .removeIf(each -> !each.getValue().isWellUsed()
                                 || !Objects.equals(

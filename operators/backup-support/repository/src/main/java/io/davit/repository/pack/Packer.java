@@ -7,7 +7,6 @@ import io.davit.repository.crypto.Frames;
 import io.davit.repository.crypto.Secrets;
 import io.davit.repository.error.RepositoryException;
 import io.davit.repository.error.RepositoryException.Reason;
-import io.davit.repository.run.Manifest.Pack;
 import io.davit.repository.transfer.Uploads;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
@@ -37,7 +36,7 @@ public final class Packer implements AutoCloseable {
     /** How much of each pack the run uses. */
     private final Map<PackId, Long> used = new HashMap<>();
 
-    private final Map<PackId, Pack> facts;
+    private final Map<PackId, PackUsage> facts;
 
     private final ByteArrayOutputStream block = new ByteArrayOutputStream();
     private final List<Waiting> waiting = new ArrayList<>();
@@ -52,7 +51,7 @@ public final class Packer implements AutoCloseable {
     private record Waiting(Hash hash, Placed placed, int position, int size) {}
 
     /** @param others the packs of the known chunks */
-    public Packer(Place place, Secrets secrets, long writer, KnownChunks known, Map<PackId, Pack> others) {
+    public Packer(Place place, Secrets secrets, long writer, KnownChunks known, Map<PackId, PackUsage> others) {
         this.place = place;
         this.secrets = secrets;
         this.writer = writer;
@@ -107,11 +106,11 @@ public final class Packer implements AutoCloseable {
     }
 
     /** The packs that the run needs, once it is finished. */
-    public synchronized Map<PackId, Pack> packs() {
-        Map<PackId, Pack> packs = new HashMap<>();
+    public synchronized Map<PackId, PackUsage> packs() {
+        Map<PackId, PackUsage> packs = new HashMap<>();
         used.forEach((pack, bytes) -> {
-            Pack all = Objects.requireNonNull(facts.get(pack));
-            packs.put(pack, new Pack(all.stored(), all.plain(), Math.min(bytes, all.plain())));
+            PackUsage all = Objects.requireNonNull(facts.get(pack));
+            packs.put(pack, new PackUsage(all.stored(), all.plain(), Math.min(bytes, all.plain())));
         });
         return packs;
     }
@@ -154,7 +153,7 @@ public final class Packer implements AutoCloseable {
         byte[] content = new byte[packSize];
         pack.forEach(ByteBuffer.wrap(content)::put);
         String file = id.file();
-        facts.put(id, new Pack(content.length, plain, plain));
+        facts.put(id, new PackUsage(content.length, plain, plain));
         stored += content.length;
         pack.clear();
         packSize = 0;

@@ -5,7 +5,7 @@ import io.davit.repository.blobstore.Place.Stored;
 import io.davit.repository.error.RepositoryException;
 import io.davit.repository.error.RepositoryException.Reason;
 import io.davit.repository.pack.PackId;
-import io.davit.repository.run.Manifest.Pack;
+import io.davit.repository.pack.PackUsage;
 import io.davit.repository.transfer.Parallel;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,7 +49,8 @@ public final class Inspection {
         return place.list(PackId.FOLDER).stream().collect(Collectors.toMap(Stored::name, Stored::size));
     }
 
-    private void check(RunId run, PackId id, Pack pack, Map<String, Long> packs, List<RepositoryException> problems) {
+    private void check(
+            RunId run, PackId id, PackUsage pack, Map<String, Long> packs, List<RepositoryException> problems) {
         String file = id.file();
         Long size = packs.get(file);
         if (size == null || size != pack.stored()) {

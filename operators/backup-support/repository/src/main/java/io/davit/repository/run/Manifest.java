@@ -5,6 +5,7 @@ import io.davit.repository.index.EntryList;
 import io.davit.repository.index.ListReader;
 import io.davit.repository.index.ListWriter;
 import io.davit.repository.pack.PackId;
+import io.davit.repository.pack.PackUsage;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.HashMap;
@@ -23,20 +24,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param list where the list of entries begins
  * @param packs all that the run needs
  */
-public record Manifest(Run run, EntryList.Root list, Map<PackId, Pack> packs) {
-
-    /**
-     * @param stored its size
-     * @param plain the size of what is in it
-     * @param used how much of that the run needs
-     */
-    public record Pack(long stored, long plain, long used) {
-
-        /** Of other packs the run would be better off with copies of what it needs: they can go when older runs go. */
-        public boolean isWellUsed() {
-            return used * 4 >= plain;
-        }
-    }
+public record Manifest(Run run, EntryList.Root list, Map<PackId, PackUsage> packs) {
 
     ObjectNode toJson() {
         ObjectNode json = Json.object()
@@ -50,7 +38,7 @@ public record Manifest(Run run, EntryList.Root list, Map<PackId, Pack> packs) {
                 .put("list", new ListWriter().location(list.page()).take())
                 .put("height", list.height());
         json.set("facts", run.facts());
-        Map<String, Map<Integer, Pack>> byWriter = new TreeMap<>();
+        Map<String, Map<Integer, PackUsage>> byWriter = new TreeMap<>();
         packs.forEach(
                 (id, pack) -> byWriter.computeIfAbsent(HexFormat.of().toHexDigits(id.writer()), _ -> new TreeMap<>())
                         .put(id.number(), pack));
@@ -76,13 +64,13 @@ public record Manifest(Run run, EntryList.Root list, Map<PackId, Pack> packs) {
                 json.path("storedBytes").asLong(),
                 (ObjectNode) json.path("facts"),
                 Optional.empty());
-        Map<PackId, Pack> packs = new HashMap<>();
+        Map<PackId, PackUsage> packs = new HashMap<>();
         json.path("packs").properties().forEach(writer -> {
             long number = HexFormat.fromHexDigitsToLong(writer.getKey());
             for (JsonNode pack : writer.getValue()) {
                 packs.put(
                         new PackId(number, pack.path(0).asInt()),
-                        new Pack(
+                        new PackUsage(
                                 pack.path(1).asLong(),
                                 pack.path(2).asLong(),
                                 pack.path(3).asLong()));
