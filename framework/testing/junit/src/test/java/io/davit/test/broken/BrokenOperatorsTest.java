@@ -97,7 +97,7 @@ class BrokenOperatorsTest {
             assertThat(failureOf(Creating.class))
                     .startsWith(found.lines().findFirst().orElseThrow());
             System.setProperty("davit.faults.seed", "1");
-            assertThat(failureOf(Creating.class)).contains("\"1\", which cannot happen here");
+            assertThat(failureOf(Creating.class)).contains("\"1\", which cannot happen in this test");
         } finally {
             System.clearProperty("davit.faults.seed");
         }
@@ -251,7 +251,7 @@ class BrokenOperatorsTest {
     @Test
     void rejectsAnIncludedFaultThatCannotHappen() {
         assertThat(failureOf(NeverChanging.class))
-                .contains("includes RESTART_BETWEEN_CHANGES, which cannot happen here: the test does not change");
+                .contains("includes RESTART_BETWEEN_CHANGES, which cannot happen in this test: the test does not change");
     }
 
     @OperatorTest(ReplacesPasswords.class)
