@@ -31,8 +31,10 @@ spec:
     name: v1
     schema:
       openAPIV3Schema:
+        description: Restores an etcd cluster from a snapshot, or replaces one lost member of a running cluster. An EtcdRestore runs once, even if it is deleted and recreated; to run again, it needs a different name or spec.
         properties:
           spec:
+            description: The desired state.
             properties:
               etcd:
                 description: A running etcd cluster in which to replace one lost member. Mutually exclusive with schedule and snapshot.
@@ -122,36 +124,44 @@ spec:
             - message: set toRevision or toTime, not both
               rule: '!has(self.toRevision) || !has(self.toTime)'
           status:
+            description: The observed state, written by the operator.
             properties:
               completionTime:
                 description: The time the restore finished. A finished EtcdRestore does not run again.
                 format: date-time
                 type: string
               conditions:
+                description: 'The latest observations of the resource''s state, one for each type.'
                 items:
                   properties:
                     lastTransitionTime:
+                      description: The time at which the status of the condition last changed.
                       format: date-time
                       type: string
                     message:
+                      description: A human-readable explanation.
                       maxLength: 32768
                       type: string
                     observedGeneration:
+                      description: The metadata.generation that this condition reflects.
                       format: int64
                       minimum: 0
                       type: integer
                     reason:
+                      description: The cause of the last transition, in CamelCase.
                       maxLength: 1024
                       minLength: 1
                       pattern: '^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$'
                       type: string
                     status:
+                      description: Whether the condition holds.
                       enum:
                       - 'True'
                       - 'False'
                       - Unknown
                       type: string
                     type:
+                      description: The name of the condition, such as Ready.
                       maxLength: 316
                       pattern: '^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$'
                       type: string
@@ -186,6 +196,7 @@ spec:
                   type: string
                 type: array
               observedGeneration:
+                description: The metadata.generation that this status reflects.
                 format: int64
                 type: integer
               progress:

@@ -31,9 +31,11 @@ spec:
     name: v1
     schema:
       openAPIV3Schema:
+        description: 'A full snapshot of an etcd cluster. Its Verified condition reports whether a test restore matched etcd''s data. Deleting an EtcdSnapshot does not delete the stored snapshot; only its schedule''s retention does.'
         properties:
           spec:
             default: {}
+            description: The desired state.
             properties:
               etcd:
                 description: The etcd cluster to snapshot. If omitted, the snapshot is of the store of davit up itself.
@@ -72,6 +74,7 @@ spec:
                 type: string
             type: object
           status:
+            description: The observed state, written by the operator.
             properties:
               bytes:
                 description: The size of the snapshot, in bytes.
@@ -82,30 +85,37 @@ spec:
                 format: date-time
                 type: string
               conditions:
+                description: 'The latest observations of the resource''s state, one for each type.'
                 items:
                   properties:
                     lastTransitionTime:
+                      description: The time at which the status of the condition last changed.
                       format: date-time
                       type: string
                     message:
+                      description: A human-readable explanation.
                       maxLength: 32768
                       type: string
                     observedGeneration:
+                      description: The metadata.generation that this condition reflects.
                       format: int64
                       minimum: 0
                       type: integer
                     reason:
+                      description: The cause of the last transition, in CamelCase.
                       maxLength: 1024
                       minLength: 1
                       pattern: '^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$'
                       type: string
                     status:
+                      description: Whether the condition holds.
                       enum:
                       - 'True'
                       - 'False'
                       - Unknown
                       type: string
                     type:
+                      description: The name of the condition, such as Ready.
                       maxLength: 316
                       pattern: '^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$'
                       type: string
@@ -138,6 +148,7 @@ spec:
                     type: string
                 type: object
               observedGeneration:
+                description: The metadata.generation that this status reflects.
                 format: int64
                 type: integer
               progress:

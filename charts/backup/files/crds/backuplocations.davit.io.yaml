@@ -27,8 +27,10 @@ spec:
     name: v1
     schema:
       openAPIV3Schema:
+        description: A storage location for backups, and its encryption key.
         properties:
           spec:
+            description: The desired state.
             properties:
               directory:
                 description: 'Stores backups in a subdirectory of the operator''s backup directory, which is typically a mounted volume.'
@@ -135,32 +137,40 @@ spec:
             - message: a Git location cannot be read-only, because nothing is restored from it
               rule: '!has(self.git) || !has(self.readOnly) || !self.readOnly'
           status:
+            description: The observed state, written by the operator.
             properties:
               conditions:
+                description: 'The latest observations of the resource''s state, one for each type.'
                 items:
                   properties:
                     lastTransitionTime:
+                      description: The time at which the status of the condition last changed.
                       format: date-time
                       type: string
                     message:
+                      description: A human-readable explanation.
                       maxLength: 32768
                       type: string
                     observedGeneration:
+                      description: The metadata.generation that this condition reflects.
                       format: int64
                       minimum: 0
                       type: integer
                     reason:
+                      description: The cause of the last transition, in CamelCase.
                       maxLength: 1024
                       minLength: 1
                       pattern: '^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$'
                       type: string
                     status:
+                      description: Whether the condition holds.
                       enum:
                       - 'True'
                       - 'False'
                       - Unknown
                       type: string
                     type:
+                      description: The name of the condition, such as Ready.
                       maxLength: 316
                       pattern: '^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$'
                       type: string
@@ -176,6 +186,7 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               observedGeneration:
+                description: The metadata.generation that this status reflects.
                 format: int64
                 type: integer
               runs:

@@ -32,8 +32,10 @@ spec:
     name: v1
     schema:
       openAPIV3Schema:
+        description: One run of a Backup. Its Verified condition reports whether a test restore succeeded. Deleting a BackupRun or its Backup does not delete the stored backup; only retention does.
         properties:
           spec:
+            description: The desired state.
             properties:
               backupRef:
                 description: The Backup in this namespace that this run belongs to.
@@ -52,6 +54,7 @@ spec:
             - message: name the Backup in backupRef.name
               rule: 'has(self.backupRef.name)'
           status:
+            description: The observed state, written by the operator.
             properties:
               bytes:
                 description: The size of the backed-up data in bytes, before deduplication and compression.
@@ -62,30 +65,37 @@ spec:
                 format: date-time
                 type: string
               conditions:
+                description: 'The latest observations of the resource''s state, one for each type.'
                 items:
                   properties:
                     lastTransitionTime:
+                      description: The time at which the status of the condition last changed.
                       format: date-time
                       type: string
                     message:
+                      description: A human-readable explanation.
                       maxLength: 32768
                       type: string
                     observedGeneration:
+                      description: The metadata.generation that this condition reflects.
                       format: int64
                       minimum: 0
                       type: integer
                     reason:
+                      description: The cause of the last transition, in CamelCase.
                       maxLength: 1024
                       minLength: 1
                       pattern: '^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$'
                       type: string
                     status:
+                      description: Whether the condition holds.
                       enum:
                       - 'True'
                       - 'False'
                       - Unknown
                       type: string
                     type:
+                      description: The name of the condition, such as Ready.
                       maxLength: 316
                       pattern: '^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$'
                       type: string
@@ -131,6 +141,7 @@ spec:
                 format: int64
                 type: integer
               observedGeneration:
+                description: The metadata.generation that this status reflects.
                 format: int64
                 type: integer
               progress:

@@ -32,8 +32,10 @@ spec:
     name: v1
     schema:
       openAPIV3Schema:
+        description: Restores a backup. A Restore runs once; create another one to restore again.
         properties:
           spec:
+            description: The desired state.
             properties:
               backup:
                 description: The name of the Backup to restore from, or namespace/name for a Backup of another namespace. The Backup object does not have to exist.
@@ -127,6 +129,7 @@ spec:
             - backup
             type: object
           status:
+            description: The observed state, written by the operator.
             properties:
               changes:
                 description: The first 100 changes and failures. For a dry run, the changes that would be made.
@@ -148,30 +151,37 @@ spec:
                 format: date-time
                 type: string
               conditions:
+                description: 'The latest observations of the resource''s state, one for each type.'
                 items:
                   properties:
                     lastTransitionTime:
+                      description: The time at which the status of the condition last changed.
                       format: date-time
                       type: string
                     message:
+                      description: A human-readable explanation.
                       maxLength: 32768
                       type: string
                     observedGeneration:
+                      description: The metadata.generation that this condition reflects.
                       format: int64
                       minimum: 0
                       type: integer
                     reason:
+                      description: The cause of the last transition, in CamelCase.
                       maxLength: 1024
                       minLength: 1
                       pattern: '^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$'
                       type: string
                     status:
+                      description: Whether the condition holds.
                       enum:
                       - 'True'
                       - 'False'
                       - Unknown
                       type: string
                     type:
+                      description: The name of the condition, such as Ready.
                       maxLength: 316
                       pattern: '^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$'
                       type: string
@@ -209,6 +219,7 @@ spec:
                     type: string
                 type: object
               observedGeneration:
+                description: The metadata.generation that this status reflects.
                 format: int64
                 type: integer
               progress:

@@ -37,8 +37,10 @@ spec:
     name: v1
     schema:
       openAPIV3Schema:
+        description: Defines the schedule and retention of etcd snapshots. Changes between snapshots are recorded as well.
         properties:
           spec:
+            description: The desired state.
             properties:
               etcd:
                 description: The etcd cluster to snapshot. If omitted, the snapshots are of the store of davit up itself.
@@ -113,32 +115,40 @@ spec:
             - schedule
             type: object
           status:
+            description: The observed state, written by the operator.
             properties:
               conditions:
+                description: 'The latest observations of the resource''s state, one for each type.'
                 items:
                   properties:
                     lastTransitionTime:
+                      description: The time at which the status of the condition last changed.
                       format: date-time
                       type: string
                     message:
+                      description: A human-readable explanation.
                       maxLength: 32768
                       type: string
                     observedGeneration:
+                      description: The metadata.generation that this condition reflects.
                       format: int64
                       minimum: 0
                       type: integer
                     reason:
+                      description: The cause of the last transition, in CamelCase.
                       maxLength: 1024
                       minLength: 1
                       pattern: '^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$'
                       type: string
                     status:
+                      description: Whether the condition holds.
                       enum:
                       - 'True'
                       - 'False'
                       - Unknown
                       type: string
                     type:
+                      description: The name of the condition, such as Ready.
                       maxLength: 316
                       pattern: '^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$'
                       type: string
@@ -170,6 +180,7 @@ spec:
                 format: date-time
                 type: string
               observedGeneration:
+                description: The metadata.generation that this status reflects.
                 format: int64
                 type: integer
               restorableRevision:

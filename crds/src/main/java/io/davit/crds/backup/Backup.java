@@ -1,5 +1,6 @@
 package io.davit.crds.backup;
 
+import com.fasterxml.jackson.annotation.JsonClassDescription;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.crd.generator.annotation.PrinterColumn;
 import io.fabric8.generator.annotation.Default;
@@ -20,7 +21,7 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Defines what to back up, the schedule, and the retention policy. */
+@JsonClassDescription("Defines what to back up, the schedule, and the retention policy.")
 @Group("davit.io")
 @Version("v1")
 @ShortNames("bk")

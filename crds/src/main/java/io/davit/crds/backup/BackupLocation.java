@@ -1,5 +1,6 @@
 package io.davit.crds.backup;
 
+import com.fasterxml.jackson.annotation.JsonClassDescription;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.crd.generator.annotation.PrinterColumn;
 import io.fabric8.generator.annotation.Default;
@@ -12,7 +13,7 @@ import io.fabric8.kubernetes.model.annotation.Version;
 import jakarta.validation.constraints.NotBlank;
 import org.jspecify.annotations.Nullable;
 
-/** A storage location for backups, and its encryption key. */
+@JsonClassDescription("A storage location for backups, and its encryption key.")
 @Group("davit.io")
 @Version("v1")
 public class BackupLocation extends CustomResource<BackupLocation.Spec, BackupLocation.Status> implements Namespaced {

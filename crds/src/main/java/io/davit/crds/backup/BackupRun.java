@@ -1,5 +1,6 @@
 package io.davit.crds.backup;
 
+import com.fasterxml.jackson.annotation.JsonClassDescription;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.crd.generator.annotation.PrinterColumn;
 import io.fabric8.generator.annotation.ValidationRule;
@@ -13,11 +14,8 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One run of a {@link Backup}. Its {@code Verified} condition reports whether a test restore succeeded.
- *
- * <p>Deleting a BackupRun or its Backup does not delete the stored backup; only retention does.
- */
+@JsonClassDescription("One run of a Backup. Its Verified condition reports whether a test restore succeeded. Deleting"
+        + " a BackupRun or its Backup does not delete the stored backup; only retention does.")
 @Group("davit.io")
 @Version("v1")
 public class BackupRun extends CustomResource<BackupRun.Spec, BackupRun.Status> implements Namespaced {

@@ -1,5 +1,6 @@
 package io.davit.crds.backup;
 
+import com.fasterxml.jackson.annotation.JsonClassDescription;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.crd.generator.annotation.PrinterColumn;
 import io.fabric8.generator.annotation.Default;
@@ -15,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Restores a backup. A Restore runs once; create another one to restore again. */
+@JsonClassDescription("Restores a backup. A Restore runs once; create another one to restore again.")
 @Group("davit.io")
 @Version("v1")
 public class Restore extends CustomResource<Restore.Spec, Restore.Status> implements Namespaced {

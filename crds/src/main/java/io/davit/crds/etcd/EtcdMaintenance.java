@@ -1,5 +1,6 @@
 package io.davit.crds.etcd;
 
+import com.fasterxml.jackson.annotation.JsonClassDescription;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.crd.generator.annotation.PrinterColumn;
 import io.fabric8.generator.annotation.Default;
@@ -13,7 +14,7 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Defragments the members of an etcd cluster and recovers from {@code NOSPACE} alarms. */
+@JsonClassDescription("Defragments the members of an etcd cluster and recovers from NOSPACE alarms.")
 @Group("davit.io")
 @Version("v1")
 public class EtcdMaintenance extends CustomResource<EtcdMaintenance.Spec, EtcdMaintenance.Status>

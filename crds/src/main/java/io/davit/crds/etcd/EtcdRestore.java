@@ -1,5 +1,6 @@
 package io.davit.crds.etcd;
 
+import com.fasterxml.jackson.annotation.JsonClassDescription;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.davit.crds.backup.Failure;
 import io.fabric8.crd.generator.annotation.PrinterColumn;
@@ -18,10 +19,9 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Restores an etcd cluster from a snapshot, or replaces one lost member of a running cluster. An EtcdRestore runs once,
- * even if it is deleted and recreated; to run again, it needs a different name or spec.
- */
+@JsonClassDescription("Restores an etcd cluster from a snapshot, or replaces one lost member of a running cluster. An"
+        + " EtcdRestore runs once, even if it is deleted and recreated; to run again, it needs a different"
+        + " name or spec.")
 @Group("davit.io")
 @Version("v1")
 public class EtcdRestore extends CustomResource<EtcdRestore.Spec, EtcdRestore.Status> implements Namespaced {

@@ -1,5 +1,6 @@
 package io.davit.crds.etcd;
 
+import com.fasterxml.jackson.annotation.JsonClassDescription;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.davit.crds.backup.BackupRun;
 import io.davit.crds.backup.Failure;
@@ -12,12 +13,9 @@ import io.fabric8.kubernetes.model.annotation.Version;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A full snapshot of an etcd cluster. Its {@code Verified} condition reports whether a test restore matched etcd's
- * data.
- *
- * <p>Deleting an EtcdSnapshot does not delete the stored snapshot; only its schedule's retention does.
- */
+@JsonClassDescription("A full snapshot of an etcd cluster. Its Verified condition reports whether a test restore"
+        + " matched etcd's data. Deleting an EtcdSnapshot does not delete the stored snapshot; only its"
+        + " schedule's retention does.")
 @Group("davit.io")
 @Version("v1")
 public class EtcdSnapshot extends CustomResource<EtcdSnapshot.Spec, EtcdSnapshot.Status> implements Namespaced {

@@ -1,5 +1,6 @@
 package io.davit.crds.etcd;
 
+import com.fasterxml.jackson.annotation.JsonClassDescription;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.davit.crds.backup.Takeover;
 import io.fabric8.crd.generator.annotation.PrinterColumn;
@@ -14,7 +15,8 @@ import jakarta.validation.constraints.Positive;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/** Defines the schedule and retention of etcd snapshots. Changes between snapshots are recorded as well. */
+@JsonClassDescription(
+        "Defines the schedule and retention of etcd snapshots. Changes between snapshots are recorded" + " as well.")
 @Group("davit.io")
 @Version("v1")
 public class EtcdSnapshotSchedule extends CustomResource<EtcdSnapshotSchedule.Spec, EtcdSnapshotSchedule.Status>

@@ -23,6 +23,7 @@ spec:
         properties:
           spec:
             default: {}
+            description: The desired state.
             properties:
               concurrencyPolicy:
                 enum:
@@ -3838,36 +3839,44 @@ spec:
                 type: boolean
             type: object
           status:
+            description: The observed state, written by the operator.
             properties:
               active:
                 items:
                   type: string
                 type: array
               conditions:
+                description: 'The latest observations of the resource''s state, one for each type.'
                 items:
                   properties:
                     lastTransitionTime:
+                      description: The time at which the status of the condition last changed.
                       format: date-time
                       type: string
                     message:
+                      description: A human-readable explanation.
                       maxLength: 32768
                       type: string
                     observedGeneration:
+                      description: The metadata.generation that this condition reflects.
                       format: int64
                       minimum: 0
                       type: integer
                     reason:
+                      description: The cause of the last transition, in CamelCase.
                       maxLength: 1024
                       minLength: 1
                       pattern: '^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$'
                       type: string
                     status:
+                      description: Whether the condition holds.
                       enum:
                       - 'True'
                       - 'False'
                       - Unknown
                       type: string
                     type:
+                      description: The name of the condition, such as Ready.
                       maxLength: 316
                       pattern: '^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$'
                       type: string
@@ -3886,6 +3895,7 @@ spec:
                 format: date-time
                 type: string
               observedGeneration:
+                description: The metadata.generation that this status reflects.
                 format: int64
                 type: integer
             type: object
@@ -3906,6 +3916,7 @@ spec:
       openAPIV3Schema:
         properties:
           spec:
+            description: The desired state.
             properties:
               concurrencyPolicy:
                 default: Allow
@@ -7719,36 +7730,44 @@ spec:
             - schedule
             type: object
           status:
+            description: The observed state, written by the operator.
             properties:
               active:
                 items:
                   type: string
                 type: array
               conditions:
+                description: 'The latest observations of the resource''s state, one for each type.'
                 items:
                   properties:
                     lastTransitionTime:
+                      description: The time at which the status of the condition last changed.
                       format: date-time
                       type: string
                     message:
+                      description: A human-readable explanation.
                       maxLength: 32768
                       type: string
                     observedGeneration:
+                      description: The metadata.generation that this condition reflects.
                       format: int64
                       minimum: 0
                       type: integer
                     reason:
+                      description: The cause of the last transition, in CamelCase.
                       maxLength: 1024
                       minLength: 1
                       pattern: '^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$'
                       type: string
                     status:
+                      description: Whether the condition holds.
                       enum:
                       - 'True'
                       - 'False'
                       - Unknown
                       type: string
                     type:
+                      description: The name of the condition, such as Ready.
                       maxLength: 316
                       pattern: '^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$'
                       type: string
@@ -7767,6 +7786,7 @@ spec:
                 format: date-time
                 type: string
               observedGeneration:
+                description: The metadata.generation that this status reflects.
                 format: int64
                 type: integer
             type: object

@@ -64,6 +64,18 @@ class ReferenceTest {
                 "`davit_backup_verified_age_seconds`");
     }
 
+    @Test
+    void crds() throws IOException {
+        keep(
+                "crds",
+                "CRD fields",
+                CrdReference.markdown(Path.of("../crds/manifests")),
+                "## EtcdSnapshotSchedule",
+                "| `spec.backup` | string | required |",
+                "| `spec.conflictPolicy` | `Fail` or `Recreate` or `Skip` or `Update` | `Skip` |",
+                "| `status.changes[].action` | string |");
+    }
+
     private static void keep(String name, String title, String body, String... examples) throws IOException {
         Path page = Path.of("guide", "reference-" + name + ".md");
         String text = "# " + title + "\n\n" + NOTE + "\n\n" + body.strip() + "\n";

@@ -19,6 +19,14 @@ final class Schemas {
         return schema;
     }
 
+    /** Sets the description of a schema that has none. */
+    static JSONSchemaProps described(JSONSchemaProps schema, String description) {
+        if (schema.getDescription() == null) {
+            schema.setDescription(description);
+        }
+        return schema;
+    }
+
     static JSONSchemaProps object() {
         return typed("object");
     }

@@ -20,10 +20,13 @@ final class StatusSchema {
     static void complete(JSONSchemaProps resource) {
         JSONSchemaProps status = resource.getProperties().computeIfAbsent("status", name -> Schemas.object());
         Map<String, JSONSchemaProps> fields = new TreeMap<>(status.getProperties());
-        fields.put("observedGeneration", Schemas.integer("int64"));
+        fields.put(
+                "observedGeneration",
+                Schemas.described(Schemas.integer("int64"), "The metadata.generation that this status reflects."));
         fields.put("conditions", conditions(fields.get("conditions")));
         status.setProperties(fields);
         status.setType("object");
+        Schemas.described(status, "The observed state, written by the operator.");
     }
 
     /** A custom condition type may have additional fields. */
@@ -38,40 +41,53 @@ final class StatusSchema {
         JSONSchemaProps list = Schemas.array(condition);
         list.setXKubernetesListType("map");
         list.setXKubernetesListMapKeys(List.of("type"));
-        return list;
+        return Schemas.described(list, "The latest observations of the resource's state, one for each type.");
     }
 
     private static JSONSchemaProps condition() {
         return new JSONSchemaPropsBuilder()
                 .withType("object")
                 .withRequired("lastTransitionTime", "message", "reason", "status", "type")
-                .addToProperties("lastTransitionTime", Schemas.string("date-time"))
-                .addToProperties("message", text().withMaxLength(32768L).build())
+                .addToProperties(
+                        "lastTransitionTime",
+                        Schemas.described(
+                                Schemas.string("date-time"),
+                                "The time at which the status of the condition last changed."))
+                .addToProperties(
+                        "message",
+                        text("A human-readable explanation.")
+                                .withMaxLength(32768L)
+                                .build())
                 .addToProperties(
                         "observedGeneration",
                         new JSONSchemaPropsBuilder(Schemas.integer("int64"))
+                                .withDescription("The metadata.generation that this condition reflects.")
                                 .withMinimum(0.0)
                                 .build())
                 .addToProperties(
                         "reason",
-                        text().withMinLength(1L)
+                        text("The cause of the last transition, in CamelCase.")
+                                .withMinLength(1L)
                                 .withMaxLength(1024L)
                                 .withPattern("^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$")
                                 .build())
                 .addToProperties(
                         "status",
-                        text().withEnum(texts("True", "False", "Unknown")).build())
+                        text("Whether the condition holds.")
+                                .withEnum(texts("True", "False", "Unknown"))
+                                .build())
                 .addToProperties(
                         "type",
-                        text().withMaxLength(316L)
+                        text("The name of the condition, such as Ready.")
+                                .withMaxLength(316L)
                                 .withPattern(
                                         "^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$")
                                 .build())
                 .build();
     }
 
-    private static JSONSchemaPropsBuilder text() {
-        return new JSONSchemaPropsBuilder().withType("string");
+    private static JSONSchemaPropsBuilder text(String description) {
+        return new JSONSchemaPropsBuilder().withType("string").withDescription(description);
     }
 
     private static List<JsonNode> texts(String... values) {

@@ -1,5 +1,6 @@
 package io.davit.generator.crd;
 
+import com.fasterxml.jackson.annotation.JsonClassDescription;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.type.TypeFactory;
@@ -30,6 +31,7 @@ final class VersionReader {
         JavaType type = TypeFactory.defaultInstance().constructType(kind);
         JSONSchemaProps schema = schemas.read(new Written(type, null), Place.root(kind, marks));
         requireSpec(schema);
+        describe(kind, schema);
         StatusSchema.complete(schema);
         return new CustomResourceDefinitionVersionBuilder()
                 .withName(HasMetadata.getVersion(kind))
@@ -71,5 +73,16 @@ final class VersionReader {
             made.withNewScale(marks.path(LabelSelector.class).orElse(null), spec.orElse(null), status.orElse(null));
         }
         return made.build();
+    }
+
+    private static void describe(Class<?> kind, JSONSchemaProps resource) {
+        JsonClassDescription description = kind.getAnnotation(JsonClassDescription.class);
+        if (description != null) {
+            resource.setDescription(description.value());
+        }
+        JSONSchemaProps spec = resource.getProperties().get("spec");
+        if (spec != null) {
+            Schemas.described(spec, "The desired state.");
+        }
     }
 }

@@ -1,0 +1,112 @@
+package io.davit.docs.reference;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
+import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinitionVersion;
+import io.fabric8.kubernetes.api.model.apiextensions.v1.JSONSchemaProps;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Lists the fields of the bundled CRDs. Fails for a field without a description. */
+final class CrdReference {
+
+    private static final String API = "https://kubernetes.io/docs/reference/kubernetes-api/";
+
+    /** Kubernetes' own types, recognized by their fields. The page links to their documentation. */
+    private static final Map<Set<String>, String> KUBERNETES_TYPES = Map.of(
+            Set.of("name"),
+            "[LocalObjectReference](" + API + "common-definitions/local-object-reference/)",
+            Set.of("matchExpressions", "matchLabels"),
+            "[LabelSelector](" + API + "common-definitions/label-selector/)",
+            Set.of("name", "value", "valueFrom"),
+            "[EnvVar](" + API + "workload-resources/pod-v1/#environment-variables)",
+            Set.of("lastTransitionTime", "message", "observedGeneration", "reason", "status", "type"),
+            "[Condition](concepts.md)");
+
+    private CrdReference() {}
+
+    static String markdown(Path manifests) throws IOException {
+        StringBuilder page = new StringBuilder("`kubectl explain` shows the same descriptions.\n\n");
+        try (Stream<Path> files = Files.list(manifests)) {
+            for (Path file : files.sorted().toList()) {
+                CustomResourceDefinition crd =
+                        new KubernetesSerialization().unmarshal(Files.readString(file), CustomResourceDefinition.class);
+                crd.getSpec().getVersions().forEach(version -> page.append(section(crd, version)));
+            }
+        }
+        return page.toString();
+    }
+
+    private static String section(CustomResourceDefinition crd, CustomResourceDefinitionVersion version) {
+        String kind = crd.getSpec().getNames().getKind();
+        JSONSchemaProps root = version.getSchema().getOpenAPIV3Schema();
+        assertThat(root.getDescription()).as("the description of %s", kind).isNotBlank();
+        return "## %s\n\n%s\n\nAPI version `%s/%s`, resource `%s`, scope `%s`.\n\n%s"
+                .formatted(
+                        kind,
+                        Markdown.plain(root.getDescription()),
+                        crd.getSpec().getGroup(),
+                        version.getName(),
+                        crd.getSpec().getNames().getPlural(),
+                        crd.getSpec().getScope(),
+                        Markdown.table(List.of("Field", "Type", "Default", "Description"), rows(kind, "", root)));
+    }
+
+    private static Stream<List<String>> rows(String kind, String prefix, JSONSchemaProps schema) {
+        if (schema.getItems() != null) {
+            return rows(kind, prefix + "[]", schema.getItems().getSchema());
+        }
+        if (schema.getAdditionalProperties() != null) {
+            return rows(kind, prefix + ".*", schema.getAdditionalProperties().getSchema());
+        }
+        if (KUBERNETES_TYPES.containsKey(schema.getProperties().keySet())) {
+            return Stream.empty();
+        }
+        return schema.getProperties().entrySet().stream().flatMap(entry -> {
+            String path = prefix.isEmpty() ? entry.getKey() : prefix + "." + entry.getKey();
+            JSONSchemaProps field = entry.getValue();
+            assertThat(field.getDescription())
+                    .as("the description of %s in %s", path, kind)
+                    .isNotBlank();
+            List<String> row = List.of(
+                    Markdown.code(path),
+                    type(field),
+                    schema.getRequired().contains(entry.getKey()) ? "required" : defaultOf(field),
+                    Markdown.plain(field.getDescription()));
+            return Stream.concat(Stream.of(row), rows(kind, path, field));
+        });
+    }
+
+    private static String defaultOf(JSONSchemaProps field) {
+        JsonNode value = field.getDefault();
+        return value == null ? "" : Markdown.code(value.isTextual() ? value.asText() : value);
+    }
+
+    private static String type(JSONSchemaProps field) {
+        if (field.getItems() != null) {
+            return "list of " + type(field.getItems().getSchema());
+        }
+        if (field.getAdditionalProperties() != null) {
+            return "map of " + type(field.getAdditionalProperties().getSchema());
+        }
+        if (!field.getEnum().isEmpty()) {
+            return field.getEnum().stream()
+                    .map(value -> Markdown.code(value.asText()))
+                    .collect(Collectors.joining(" or "));
+        }
+        if (field.getType() == null) {
+            return Boolean.TRUE.equals(field.getXKubernetesIntOrString()) ? "integer or string" : "any";
+        }
+        String type = "date-time".equals(field.getFormat()) ? "timestamp" : field.getType();
+        return KUBERNETES_TYPES.getOrDefault(field.getProperties().keySet(), type);
+    }
+}
