@@ -14,7 +14,7 @@
       <url>https://www.apache.org/licenses/LICENSE-2.0</url>
     </license>
   </licenses>
-  <!-- Where the sources are published: a release is given -Ddavit.url. -->
+  <!-- The project URL. Release builds set it with -Ddavit.url. -->
   <url>${davit.url}</url>
   <scm>
     <url>${davit.url}</url>
@@ -91,21 +91,21 @@
     <spring-boot.version>4.1.2</spring-boot.version>
     <kubernetes-models.version>27.0.0</kubernetes-models.version>
     <kubernetes-models-with-enums.version>15.0.0</kubernetes-models-with-enums.version>
-    <!-- Tests are over before the optimizing compiler pays, but for those that make many keys. -->
+    <!-- Tests finish before the optimizing compiler pays off, except those that generate many keys. -->
     <tests.jit>-XX:TieredStopAtLevel=1</tests.jit>
     <!-- Tests that need other programs, root or minutes run with -Pe2e. -->
     <excludedGroups>e2e</excludedGroups>
-    <!-- When the SBOMs and the executable jar are built: only the packages need them. -->
+    <!-- The phase that builds the SBOMs and the executable jar, which only the packages need. -->
     <distribution.phase>none</distribution.phase>
     <commonmark.version>0.29.0</commonmark.version>
     <archunit.version>1.4.2</archunit.version>
     <rgxgen.version>2.0</rgxgen.version>
     <kube-api-test.version>7.6.1</kube-api-test.version>
-    <!-- of the release of Vert.x that the Kubernetes client brings -->
+    <!-- matches the Vert.x release that the Kubernetes client depends on -->
     <vertx-codegen.version>4.5.31</vertx-codegen.version>
 
     <error-prone.version>2.52.0</error-prone.version>
-    <!-- Warnings fail no build and take half of the linter's time. -Derror-prone.warnings= shows them. -->
+    <!-- Warnings do not fail the build, and take half of the linter's time. -Derror-prone.warnings= shows them. -->
     <error-prone.warnings>-XepDisableAllWarnings</error-prone.warnings>
     <nullaway.version>0.14.3</nullaway.version>
     <palantir-format.version>2.103.0</palantir-format.version>
@@ -116,7 +116,7 @@
 
   <dependencyManagement>
     <dependencies>
-      <!-- What runs with Davit has its version in framework/bom, or is Spring Boot's choice; what only builds or tests it is below. -->
+      <!-- Runtime dependency versions come from framework/bom or Spring Boot. Build and test dependencies are below. -->
       <dependency>
         <groupId>io.davit</groupId>
         <artifactId>davit-bom</artifactId>
@@ -153,7 +153,7 @@
         <version>${kubernetes-models.version}</version>
         <classifier>sources</classifier>
       </dependency>
-      <!-- CEL's and gRPC's differ. -->
+      <!-- CEL and gRPC require different versions. -->
       <dependency>
         <groupId>com.google.guava</groupId>
         <artifactId>guava</artifactId>
@@ -209,7 +209,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.5.4</version>
           <configuration>
-            <!-- With the usual sizes, loading classes and compiling them cause a full collection every few seconds. -->
+            <!-- With the default sizes, class loading and compilation trigger a full GC every few seconds. -->
             <argLine>${tests.jit} -XX:+UseSerialGC -Xms512m -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=512m -Xshare:auto --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Djava.awt.headless=true</argLine>
             <trimStackTrace>true</trimStackTrace>
           </configuration>
@@ -326,7 +326,7 @@
               </execution>
             </executions>
           </plugin>
-          <!-- Writes that address into the published POM. -->
+          <!-- Resolves the project URL in the published POM. -->
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>flatten-maven-plugin</artifactId>
@@ -427,7 +427,7 @@
                     </requireJavaVersion>
                     <dependencyConvergence>
                       <excludes>
-                        <!-- Sources to read at build time, beside the library of today. -->
+                        <!-- Sources that are read at build time, alongside the current version of the library. -->
                         <exclude>io.kubernetes:client-java-api:${kubernetes-models-with-enums.version}</exclude>
                       </excludes>
                     </dependencyConvergence>

@@ -9,7 +9,7 @@
 
   <artifactId>davit-admission-webhooks</artifactId>
   <name>Davit admission webhooks</name>
-  <description>Admission policies for any cluster: as a webhook service, in scans, on files and on audit logs.</description>
+  <description>Evaluates admission policies on any cluster: as a webhook service, in background scans, on manifests and on audit logs.</description>
 
   <dependencies>
     <dependency>
@@ -29,7 +29,7 @@
       <artifactId>davit-webhook</artifactId>
     </dependency>
 
-    <!-- The application's alone: health, metrics and reports. The command line needs none of it. -->
+    <!-- Only for the standalone application: health, metrics and reports. The CLI does not need them. -->
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-webflux</artifactId>
@@ -51,7 +51,7 @@
       <artifactId>davit-generator</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- the test of the chart -->
+    <!-- for the chart test -->
     <dependency>
       <groupId>io.davit</groupId>
       <artifactId>davit-generator</artifactId>
@@ -72,7 +72,7 @@
           </systemPropertyVariables>
         </configuration>
       </plugin>
-      <!-- The application in one jar, beside the library. -->
+      <!-- Builds an executable jar in addition to the library. -->
       <plugin>
         <groupId>org.springframework.boot</groupId>
         <artifactId>spring-boot-maven-plugin</artifactId>

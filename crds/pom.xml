@@ -9,7 +9,7 @@
 
   <artifactId>davit-crds</artifactId>
   <name>Davit CRDs</name>
-  <description>The kinds of the bundled operators, with their definitions.</description>
+  <description>The custom resource classes and CRDs of the bundled operators.</description>
 
   <dependencies>
     <dependency>
@@ -31,7 +31,7 @@
 
   <build>
     <resources>
-      <!-- where clients and operators look for definitions -->
+      <!-- where clients and operators look for CRDs -->
       <resource>
         <directory>manifests</directory>
         <targetPath>META-INF/fabric8</targetPath>

@@ -10,7 +10,7 @@
 
   <artifactId>davit-docs</artifactId>
   <name>Davit documentation</name>
-  <description>The guide, the decision records and the test that keeps the house in order.</description>
+  <description>The guide, the decision records and the architecture tests.</description>
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>

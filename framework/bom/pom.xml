@@ -7,14 +7,14 @@
   <version>0.1.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Davit BOM</name>
-  <description>The versions of Davit's modules and of what they run with, for users and for Davit itself.</description>
+  <description>Dependency versions for Davit's modules and their runtime libraries.</description>
   <licenses>
     <license>
       <name>Apache-2.0</name>
       <url>https://www.apache.org/licenses/LICENSE-2.0</url>
     </license>
   </licenses>
-  <!-- Where the sources are published: a release is given -Ddavit.url. -->
+  <!-- The project URL. Release builds set it with -Ddavit.url. -->
   <url>${davit.url}</url>
   <scm>
     <url>${davit.url}</url>
@@ -309,7 +309,7 @@
         <groupId>io.etcd</groupId>
         <artifactId>jetcd-grpc</artifactId>
         <version>${jetcd.version}</version>
-        <!-- The messages and calls of etcd are all that is needed; each module names the parts of gRPC that it uses. -->
+        <!-- Only etcd's messages and stubs are needed; each module declares the gRPC artifacts that it uses. -->
         <exclusions>
           <exclusion>
             <groupId>*</groupId>
@@ -356,7 +356,7 @@
         <groupId>software.amazon.awssdk</groupId>
         <artifactId>s3</artifactId>
         <version>${awssdk.version}</version>
-        <!-- url-connection-client does what is needed -->
+        <!-- url-connection-client is used instead -->
         <exclusions>
           <exclusion>
             <groupId>software.amazon.awssdk</groupId>
@@ -376,7 +376,7 @@
         <groupId>software.amazon.awssdk</groupId>
         <artifactId>sts</artifactId>
         <version>${awssdk.version}</version>
-        <!-- url-connection-client does what is needed -->
+        <!-- url-connection-client is used instead -->
         <exclusions>
           <exclusion>
             <groupId>software.amazon.awssdk</groupId>
@@ -396,7 +396,7 @@
         <groupId>software.amazon.awssdk</groupId>
         <artifactId>sso</artifactId>
         <version>${awssdk.version}</version>
-        <!-- url-connection-client does what is needed -->
+        <!-- url-connection-client is used instead -->
         <exclusions>
           <exclusion>
             <groupId>software.amazon.awssdk</groupId>
@@ -416,7 +416,7 @@
         <groupId>software.amazon.awssdk</groupId>
         <artifactId>ssooidc</artifactId>
         <version>${awssdk.version}</version>
-        <!-- url-connection-client does what is needed -->
+        <!-- url-connection-client is used instead -->
         <exclusions>
           <exclusion>
             <groupId>software.amazon.awssdk</groupId>
@@ -489,7 +489,7 @@
               </execution>
             </executions>
           </plugin>
-          <!-- Writes that address into the published POM. -->
+          <!-- Resolves the project URL in the published POM. -->
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>flatten-maven-plugin</artifactId>

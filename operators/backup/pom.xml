@@ -10,7 +10,7 @@
 
   <artifactId>davit-backup</artifactId>
   <name>Davit backup</name>
-  <description>Backs up objects and application data, restores each backup for a test, and brings back what was lost.</description>
+  <description>Backs up and restores objects and application data, and verifies each backup with a test restore.</description>
 
   <dependencies>
     <dependency>
@@ -29,7 +29,7 @@
       <artifactId>org.eclipse.jgit</artifactId>
     </dependency>
 
-    <!-- The application's alone: health and metrics. Whoever runs the operator in a process of its own has them already, or wants none. -->
+    <!-- Only for the standalone application: health and metrics. Applications that embed the operator bring their own. -->
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-webflux</artifactId>
@@ -46,7 +46,7 @@
       <optional>true</optional>
     </dependency>
 
-    <!-- with controllers and simulated nodes, so that namespaces go and pods run -->
+    <!-- with controllers and simulated nodes, so that namespaces are deleted and pods run -->
     <dependency>
       <groupId>io.davit</groupId>
       <artifactId>davit-operator-test</artifactId>
@@ -67,7 +67,7 @@
       <artifactId>spring-test</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- the test of the chart -->
+    <!-- for the chart test -->
     <dependency>
       <groupId>io.davit</groupId>
       <artifactId>davit-generator</artifactId>
@@ -82,7 +82,7 @@
       <resource>
         <directory>src/main/resources</directory>
       </resource>
-      <!-- the same rules in the chart, and for whoever starts the operators in a process of its own -->
+      <!-- the chart's rules, also used by applications that embed the operators -->
       <resource>
         <directory>src/main/chart/files/policies</directory>
         <targetPath>io/davit/backup</targetPath>
@@ -104,7 +104,7 @@
           </systemPropertyVariables>
         </configuration>
       </plugin>
-      <!-- The application in one jar, beside the library. -->
+      <!-- Builds an executable jar in addition to the library. -->
       <plugin>
         <groupId>org.springframework.boot</groupId>
         <artifactId>spring-boot-maven-plugin</artifactId>

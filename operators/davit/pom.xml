@@ -10,10 +10,10 @@
 
   <artifactId>davit-application</artifactId>
   <name>Davit application</name>
-  <description>The application behind ./davit: the API layer with the embedded store.</description>
+  <description>The ./davit command-line application, including the control plane.</description>
 
   <properties>
-    <!-- The build ends with this module, whose long tests mostly wait. -->
+    <!-- This module is built last, and its long tests are mostly idle. -->
     <forkCount>2</forkCount>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
@@ -27,7 +27,7 @@
       <groupId>io.davit</groupId>
       <artifactId>davit-storage-embedded</artifactId>
     </dependency>
-    <!-- Loaded only where an etcd is named. -->
+    <!-- Only loaded when etcd is configured. -->
     <dependency>
       <groupId>io.davit</groupId>
       <artifactId>davit-storage-etcd</artifactId>
@@ -115,13 +115,13 @@
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>
-    <!-- Traces, on request: nothing of it is loaded before. -->
+    <!-- Only loaded when tracing is enabled. -->
     <dependency>
       <groupId>io.opentelemetry</groupId>
       <artifactId>opentelemetry-exporter-otlp</artifactId>
       <scope>runtime</scope>
     </dependency>
-    <!-- Lines of modules that log with the JDK's own System.Logger look like all others. -->
+    <!-- Routes the JDK's System.Logger to the same log. -->
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-jdk-platform-logging</artifactId>
@@ -138,7 +138,7 @@
       <artifactId>awaitility</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- explorations of the controllers' faults; without davit-operator-test, whose controllers would do their work -->
+    <!-- fault exploration for the controllers; without davit-operator-test, whose controllers would interfere -->
     <dependency>
       <groupId>io.davit</groupId>
       <artifactId>davit-test</artifactId>
@@ -187,7 +187,7 @@
       <resource>
         <directory>src/main/resources</directory>
       </resource>
-      <!-- What ./davit new writes, with the wrapper that Davit itself is built with. -->
+      <!-- The project template for ./davit new, with Davit's own Maven wrapper. -->
       <resource>
         <directory>src/main/project</directory>
         <targetPath>project</targetPath>
@@ -228,7 +228,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
-          <!-- What ./davit runs: one jar that names the others, so that the class path is the same at each start and the AOT cache fits. -->
+          <!-- The jar that ./davit runs. Its manifest lists the other jars, which keeps the class path stable for the AOT cache. -->
           <outputDirectory>${project.build.directory}/davit</outputDirectory>
           <finalName>davit</finalName>
           <archive>
@@ -266,7 +266,7 @@
         <groupId>org.cyclonedx</groupId>
         <artifactId>cyclonedx-maven-plugin</artifactId>
       </plugin>
-      <!-- For java -jar: all libraries inside. Its launcher can start other classes too. -->
+      <!-- The executable jar for java -jar. Its launcher can also start other main classes. -->
       <plugin>
         <groupId>org.springframework.boot</groupId>
         <artifactId>spring-boot-maven-plugin</artifactId>

@@ -10,15 +10,15 @@
 
   <artifactId>davit-distribution</artifactId>
   <name>Davit distribution</name>
-  <description>What people install: a jar, a Debian package, container images and Helm charts, in target/dist. Built with -Pdistribution, on Debian.</description>
+  <description>Builds the jar, Debian package, container images and Helm charts in target/dist. Requires -Pdistribution and Debian.</description>
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
-    <!-- The images to make. -->
+    <!-- The images to build. -->
     <davit.images>davit,davit-admission-webhooks,davit-backup,davit-backup-data-mover,davit-etcd-snapshot,davit-hpa</davit.images>
     <!-- Where to push them, such as registry.example.com/davit; empty saves them as files. -->
     <davit.registry></davit.registry>
-    <!-- false leaves out the AOT caches, the only part that differs between two builds. -->
+    <!-- false omits the AOT caches, the only part of the build that is not reproducible. -->
     <davit.aot>true</davit.aot>
   </properties>
 
@@ -28,14 +28,14 @@
       <artifactId>jib-core</artifactId>
       <version>0.28.1</version>
       <exclusions>
-        <!-- Guava and Jib's HTTP client ask for different versions, and nothing needs them at run time. -->
+        <!-- Guava and Jib's HTTP client require different versions, and nothing needs them at run time. -->
         <exclusion>
           <groupId>com.google.j2objc</groupId>
           <artifactId>j2objc-annotations</artifactId>
         </exclusion>
       </exclusions>
     </dependency>
-    <!-- Only so that it is built first, and with it all that is packed here. -->
+    <!-- Only for the build order: it and its dependencies are packaged here. -->
     <dependency>
       <groupId>io.davit</groupId>
       <artifactId>davit-application</artifactId>

@@ -10,7 +10,7 @@
 
   <artifactId>davit-e2e</artifactId>
   <name>Davit end-to-end tests</name>
-  <description>Uses the built packages as their users do: in new projects, and on real Kubernetes. Built with -Pe2e.</description>
+  <description>Tests the built packages in new projects and on real Kubernetes. Requires -Pe2e.</description>
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
@@ -18,7 +18,7 @@
     <!-- The tested minor versions. .ci/install installs them. -->
     <kubernetes.oldest>1.30</kubernetes.oldest>
     <kubernetes.newest>1.34</kubernetes.newest>
-    <!-- Further local repositories, where the build is given some. -->
+    <!-- Additional local repositories, if the build has any. -->
     <maven.repo.local.tail></maven.repo.local.tail>
   </properties>
 

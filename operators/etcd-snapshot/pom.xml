@@ -10,7 +10,7 @@
 
   <artifactId>davit-etcd-snapshot</artifactId>
   <name>Davit etcd snapshots</name>
-  <description>Keeps snapshots of etcd with all changes after them, restores each for a test, and writes data directories from them.</description>
+  <description>Takes etcd snapshots with point-in-time recovery, verifies each with a test restore, and restores data directories from them.</description>
 
   <dependencies>
     <dependency>
@@ -37,7 +37,7 @@
       <groupId>com.google.protobuf</groupId>
       <artifactId>protobuf-java</artifactId>
     </dependency>
-    <!-- The application's alone: health and metrics. -->
+    <!-- Only for the standalone application: health and metrics. -->
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-webflux</artifactId>
@@ -96,7 +96,7 @@
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
-    <!-- the test of the chart -->
+    <!-- for the chart test -->
     <dependency>
       <groupId>io.davit</groupId>
       <artifactId>davit-generator</artifactId>
@@ -108,7 +108,7 @@
 
   <build>
     <resources>
-      <!-- the same rules in the chart, and for whoever starts the operators in a process of its own -->
+      <!-- the chart's rules, also used by applications that embed the operators -->
       <resource>
         <directory>src/main/chart/files/policies</directory>
         <targetPath>io/davit/etcd</targetPath>
@@ -126,7 +126,7 @@
           </systemPropertyVariables>
         </configuration>
       </plugin>
-      <!-- The application in one jar, beside the library. -->
+      <!-- Builds an executable jar in addition to the library. -->
       <plugin>
         <groupId>org.springframework.boot</groupId>
         <artifactId>spring-boot-maven-plugin</artifactId>

@@ -10,7 +10,7 @@
 
   <artifactId>davit-hpa</artifactId>
   <name>Davit HPA</name>
-  <description>Scales workloads as their HorizontalPodAutoscalers say.</description>
+  <description>A HorizontalPodAutoscaler controller.</description>
 
   <dependencies>
     <dependency>
@@ -18,7 +18,7 @@
       <artifactId>davit-operator</artifactId>
     </dependency>
 
-    <!-- The application's alone: health and metrics. Whoever runs the controller in a process of its own has them already, or wants none. -->
+    <!-- Only for the standalone application: health and metrics. Applications that embed the controller bring their own. -->
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-webflux</artifactId>
@@ -45,7 +45,7 @@
       <artifactId>spring-boot-test</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- the test of the chart -->
+    <!-- for the chart test -->
     <dependency>
       <groupId>io.davit</groupId>
       <artifactId>davit-generator</artifactId>
@@ -66,7 +66,7 @@
           </systemPropertyVariables>
         </configuration>
       </plugin>
-      <!-- The application in one jar, beside the library. -->
+      <!-- Builds an executable jar in addition to the library. -->
       <plugin>
         <groupId>org.springframework.boot</groupId>
         <artifactId>spring-boot-maven-plugin</artifactId>

@@ -10,7 +10,7 @@
 
   <artifactId>davit-model</artifactId>
   <name>Davit model</name>
-  <description>Object tree, names, metadata, selectors, quantities and the one error vocabulary.</description>
+  <description>The object model: JSON trees, names, metadata, selectors, quantities and API errors.</description>
 
   <dependencies>
     <dependency>

@@ -9,7 +9,7 @@
   </parent>
 
   <artifactId>davit-pki</artifactId>
-  <name>Davit pki</name>
+  <name>Davit PKI</name>
   <description>Certificates, keys and kubeconfig with BouncyCastle.</description>
 
   <properties>

@@ -10,7 +10,7 @@
 
   <artifactId>davit-policy</artifactId>
   <name>Davit policy</name>
-  <description>Admission policies in CEL, free of store and HTTP.</description>
+  <description>CEL admission policies, independent of storage and HTTP.</description>
 
   <dependencies>
     <dependency>

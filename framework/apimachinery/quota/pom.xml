@@ -10,7 +10,7 @@
 
   <artifactId>davit-quota</artifactId>
   <name>Davit quota</name>
-  <description>What objects use of what ResourceQuotas limit: for admission and for the quota controller.</description>
+  <description>ResourceQuota usage calculation, shared by admission and the quota controller.</description>
 
   <dependencies>
     <dependency>

@@ -10,7 +10,7 @@
 
   <artifactId>davit-rbac</artifactId>
   <name>Davit RBAC</name>
-  <description>May this user do this? Decided from roles and bindings.</description>
+  <description>RBAC authorization from roles and bindings.</description>
 
   <dependencies>
     <dependency>

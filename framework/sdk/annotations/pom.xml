@@ -10,19 +10,19 @@
 
   <artifactId>davit-annotations</artifactId>
   <name>Davit annotations</name>
-  <description>What an operator's author writes on a class, and how it is read.</description>
+  <description>Annotations for declaring operators, and the code that reads them.</description>
 
   <dependencies>
     <dependency>
       <groupId>io.fabric8</groupId>
       <artifactId>kubernetes-client-api</artifactId>
     </dependency>
-    <!-- what authors write on the fields of custom resources: defaults, columns -->
+    <!-- field annotations for custom resources: defaults, printer columns -->
     <dependency>
       <groupId>io.fabric8</groupId>
       <artifactId>generator-annotations</artifactId>
     </dependency>
-    <!-- @Operator is a @Component; without Spring the annotation is simply not one -->
+    <!-- @Operator is a @Component when Spring is present -->
     <dependency>
       <groupId>org.springframework</groupId>
       <artifactId>spring-context</artifactId>

@@ -10,7 +10,7 @@
 
   <artifactId>davit-generator</artifactId>
   <name>Davit generator</name>
-  <description>Custom resource definitions, rights and a Helm chart from an operator's classes.</description>
+  <description>Generates CRDs, RBAC rules and a Helm chart from an operator's classes.</description>
 
   <dependencies>
     <dependency>
@@ -25,7 +25,7 @@
       <groupId>io.fabric8</groupId>
       <artifactId>kubernetes-client-api</artifactId>
     </dependency>
-    <!-- what authors write on fields: defaults, columns, rules -->
+    <!-- field annotations: defaults, printer columns, validation rules -->
     <dependency>
       <groupId>io.fabric8</groupId>
       <artifactId>generator-annotations</artifactId>
@@ -37,7 +37,7 @@
       <artifactId>re2j</artifactId>
     </dependency>
 
-    <!-- what other tools make of the same classes, to compare with -->
+    <!-- other CRD generators, for comparison tests -->
     <dependency>
       <groupId>io.fabric8</groupId>
       <artifactId>crd-generator-api-v2</artifactId>

@@ -11,7 +11,7 @@
   <artifactId>davit-maven-plugin</artifactId>
   <packaging>maven-plugin</packaging>
   <name>Davit Maven plugin</name>
-  <description>Custom resource definitions, rights and a Helm chart from an operator's classes, with each build.</description>
+  <description>Generates CRDs, RBAC rules and a Helm chart from an operator's classes during a Maven build.</description>
 
   <properties>
     <maven.version>3.9.12</maven.version>
@@ -19,7 +19,7 @@
   </properties>
 
   <dependencies>
-    <!-- not on the plugin's own class path but on the project's, when it runs -->
+    <!-- loaded from the project's class path at run time, not from the plugin's -->
     <dependency>
       <groupId>io.davit</groupId>
       <artifactId>davit-generator</artifactId>

@@ -10,7 +10,7 @@
 
   <artifactId>davit-operator</artifactId>
   <name>Davit operator</name>
-  <description>Spring Boot starter: beans annotated with @Operator, and reconcilers of java-operator-sdk, run against a cluster.</description>
+  <description>Spring Boot starter that runs @Operator beans and java-operator-sdk reconcilers against a cluster.</description>
 
   <dependencies>
     <dependency>
@@ -25,12 +25,12 @@
       <groupId>io.javaoperatorsdk</groupId>
       <artifactId>operator-framework-core</artifactId>
     </dependency>
-    <!-- whose connections are shared; another of fabric8's HTTP clients on the class path takes its place -->
+    <!-- the default HTTP client, which shares connections; any other fabric8 HTTP client on the class path replaces it -->
     <dependency>
       <groupId>io.fabric8</groupId>
       <artifactId>kubernetes-httpclient-vertx</artifactId>
     </dependency>
-    <!-- annotations on Vert.x's classes, which the compiler wants to see; not needed at run time -->
+    <!-- annotations on Vert.x classes; only needed at compile time -->
     <dependency>
       <groupId>io.vertx</groupId>
       <artifactId>vertx-codegen</artifactId>
@@ -90,7 +90,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
-          <!-- Descriptions of the properties, for IDEs. -->
+          <!-- Generates configuration metadata for IDEs. -->
           <annotationProcessorPaths combine.children="append">
             <path>
               <groupId>org.springframework.boot</groupId>

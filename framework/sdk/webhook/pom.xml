@@ -10,10 +10,10 @@
 
   <artifactId>davit-webhook</artifactId>
   <name>Davit webhook</name>
-  <description>Spring Boot starter: @Check and @Defaults methods and conversions answer the API server, with certificates that renew themselves.</description>
+  <description>Spring Boot starter that serves @Check, @Defaults and conversion methods as webhooks, with automatic certificate rotation.</description>
 
   <dependencies>
-    <!-- the client, its JSON and its time; with it comes Vert.x, which also serves -->
+    <!-- the client, JSON mapper and clock; also brings Vert.x, which serves the webhooks -->
     <dependency>
       <groupId>io.davit</groupId>
       <artifactId>davit-operator</artifactId>
@@ -22,7 +22,7 @@
       <groupId>io.davit</groupId>
       <artifactId>davit-pki</artifactId>
     </dependency>
-    <!-- annotations on Vert.x's classes, which the compiler wants to see; not needed at run time -->
+    <!-- annotations on Vert.x classes; only needed at compile time -->
     <dependency>
       <groupId>io.vertx</groupId>
       <artifactId>vertx-codegen</artifactId>
@@ -35,7 +35,7 @@
         </exclusion>
       </exclusions>
     </dependency>
-    <!-- constraints that the API server cannot check, where the application has a validator -->
+    <!-- for constraints that the API server cannot check, if the application has a validator -->
     <dependency>
       <groupId>jakarta.validation</groupId>
       <artifactId>jakarta.validation-api</artifactId>
@@ -65,7 +65,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
-          <!-- Descriptions of the properties, for IDEs. -->
+          <!-- Generates configuration metadata for IDEs. -->
           <annotationProcessorPaths combine.children="append">
             <path>
               <groupId>org.springframework.boot</groupId>

@@ -10,10 +10,10 @@
 
   <artifactId>davit-apiserver</artifactId>
   <name>Davit API server</name>
-  <description>The HTTP face of the registry, on Spring WebFlux and Spring Security.</description>
+  <description>The HTTP layer of the API server, built on Spring WebFlux and Spring Security.</description>
 
   <properties>
-    <!-- Most modules wait for this one, and its long tests mostly wait too. -->
+    <!-- Most modules depend on this one, and its long tests are mostly idle. -->
     <forkCount>2</forkCount>
   </properties>
 
@@ -31,7 +31,7 @@
       <artifactId>davit-storage-encryption</artifactId>
       <version>${project.version}</version>
     </dependency>
-    <!-- Libraries instead of starters: these would also configure the application that has an API server inside, in its tests or in development. -->
+    <!-- Libraries instead of starters, which would also auto-configure an application that embeds the API server for tests or development. -->
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter</artifactId>
@@ -64,7 +64,7 @@
       <groupId>tools.jackson.dataformat</groupId>
       <artifactId>jackson-dataformat-yaml</artifactId>
     </dependency>
-    <!-- Not Micrometer's registry: it would add one of Prometheus to the application that has an API server inside. -->
+    <!-- Not Micrometer's Prometheus registry, which would be auto-configured in an application that embeds the API server. -->
     <dependency>
       <groupId>io.prometheus</groupId>
       <artifactId>prometheus-metrics-exposition-textformats</artifactId>
@@ -73,21 +73,21 @@
       <groupId>io.prometheus</groupId>
       <artifactId>prometheus-metrics-instrumentation-jvm</artifactId>
       <exclusions>
-        <!-- Only for links between metrics and traces. -->
+        <!-- Only for exemplars, which link metrics to traces. -->
         <exclusion>
           <groupId>io.prometheus</groupId>
           <artifactId>prometheus-metrics-tracer-initializer</artifactId>
         </exclusion>
       </exclusions>
     </dependency>
-    <!-- Only for those who want traces. -->
+    <!-- Only needed for tracing. -->
     <dependency>
       <groupId>io.opentelemetry</groupId>
       <artifactId>opentelemetry-exporter-otlp</artifactId>
       <optional>true</optional>
     </dependency>
 
-    <!-- Maven takes the nearest version: without these, a project that does not import davit-bom gets those of fabric8's client, which are older. -->
+    <!-- Maven picks the nearest version. Without these, a project that does not import davit-bom gets the older versions from fabric8's client. -->
     <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-common</artifactId>

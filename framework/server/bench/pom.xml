@@ -10,7 +10,7 @@
 
   <artifactId>davit-bench</artifactId>
   <name>Davit bench</name>
-  <description>Whole-system load, over HTTP alone, beside raw servers and a bare log in the same run.</description>
+  <description>HTTP load benchmarks of the whole system, with raw servers and a bare log as baselines.</description>
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>

@@ -10,7 +10,7 @@
 
   <artifactId>davit-builtin</artifactId>
   <name>Davit built-in kinds</name>
-  <description>The built-in kinds of Kubernetes, each with the rules that are its own.</description>
+  <description>Defaulting, validation and other kind-specific rules of the built-in Kubernetes kinds.</description>
 
   <dependencies>
     <dependency>

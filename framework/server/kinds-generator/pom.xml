@@ -10,7 +10,7 @@
 
   <artifactId>davit-kinds-generator</artifactId>
   <name>Davit kinds generator</name>
-  <description>At build time: the tables of the built-in kinds, from the published client models and our overlay of facts.</description>
+  <description>Generates the built-in kind tables at build time, from published client models and Davit's overlays.</description>
 
   <dependencies>
     <dependency>
@@ -33,7 +33,7 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- Its comments only: they describe the fields of which the client models say nothing. -->
+      <!-- Only for its comments, which describe the fields that the client models leave undocumented. -->
       <groupId>io.kubernetes</groupId>
       <artifactId>client-java-proto</artifactId>
       <classifier>sources</classifier>
@@ -45,7 +45,7 @@
       </exclusions>
     </dependency>
     <dependency>
-      <!-- The only published models that tell of the values of enumerations; of the sources, since these may stand beside those of today. -->
+      <!-- The only published models that list enum values. The sources jar is used, because it can coexist with the current version. -->
       <groupId>io.kubernetes</groupId>
       <artifactId>client-java-api</artifactId>
       <classifier>sources</classifier>

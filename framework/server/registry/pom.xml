@@ -10,7 +10,7 @@
 
   <artifactId>davit-registry</artifactId>
   <name>Davit registry</name>
-  <description>The one generic resource store: verbs, admission chain, CRD life cycle, watch cache.</description>
+  <description>The generic resource registry: API verbs, admission chain, CRD lifecycle and watch cache.</description>
 
   <dependencies>
     <dependency>

@@ -10,7 +10,7 @@
 
   <artifactId>davit-spring-boot-starter</artifactId>
   <name>Davit Spring Boot starter</name>
-  <description>An API server inside any Spring Boot application, with parts that the application can replace.</description>
+  <description>Embeds an API server with replaceable components in a Spring Boot application.</description>
 
   <dependencies>
     <dependency>
@@ -32,7 +32,7 @@
       <optional>true</optional>
     </dependency>
 
-    <!-- An issuer of tokens that others have written. -->
+    <!-- A third-party token issuer. -->
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-security-oauth2-authorization-server</artifactId>
@@ -56,7 +56,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
-          <!-- Descriptions of the properties, for IDEs. -->
+          <!-- Generates configuration metadata for IDEs. -->
           <annotationProcessorPaths combine.children="append">
             <path>
               <groupId>org.springframework.boot</groupId>

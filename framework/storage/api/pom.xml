@@ -10,7 +10,7 @@
 
   <artifactId>davit-storage</artifactId>
   <name>Davit storage</name>
-  <description>The revisioned key space, its in-memory engine and the contract tests of every engine.</description>
+  <description>The revisioned key-value store API, its in-memory implementation and the contract tests for all implementations.</description>
 
   <dependencies>
     <dependency>

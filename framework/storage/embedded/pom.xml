@@ -10,7 +10,7 @@
 
   <artifactId>davit-storage-embedded</artifactId>
   <name>Davit embedded storage</name>
-  <description>The durable single-process engine on RocksDB.</description>
+  <description>The durable single-process store, built on RocksDB.</description>
 
   <dependencies>
     <dependency>

@@ -10,7 +10,7 @@
 
   <artifactId>davit-storage-encryption</artifactId>
   <name>Davit encryption at rest</name>
-  <description>A layer over any storage engine that keeps values encrypted, as kube-apiserver's EncryptionConfiguration says.</description>
+  <description>Encryption at rest for any store, configured with kube-apiserver's EncryptionConfiguration.</description>
 
   <dependencies>
     <dependency>

@@ -9,11 +9,11 @@
   </parent>
 
   <artifactId>davit-snapshot</artifactId>
-  <name>Davit snapshot</name>
-  <description>Reads, checks and writes databases of etcd, without etcd.</description>
+  <name>Davit etcd database files</name>
+  <description>Reads, verifies and writes etcd database files without etcd.</description>
 
   <dependencies>
-    <!-- Reads what etcdctl answers. -->
+    <!-- Parses etcdctl output. -->
     <dependency>
       <groupId>io.davit</groupId>
       <artifactId>davit-model</artifactId>

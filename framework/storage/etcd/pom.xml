@@ -10,7 +10,7 @@
 
   <artifactId>davit-storage-etcd</artifactId>
   <name>Davit storage on etcd</name>
-  <description>The engine that several processes share: an etcd cluster, with kube-apiserver's layout of keys.</description>
+  <description>The etcd-backed store for multiple servers, with kube-apiserver's key layout.</description>
 
   <dependencies>
     <dependency>
@@ -67,7 +67,7 @@
   </build>
 
   <profiles>
-    <!-- etcd syncs each write: on a busy disk its tests would mostly wait. -->
+    <!-- etcd syncs each write, so a busy disk would slow these tests down. -->
     <profile>
       <id>memory-disk</id>
       <activation>

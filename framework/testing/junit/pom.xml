@@ -10,10 +10,10 @@
 
   <artifactId>davit-test</artifactId>
   <name>Davit test</name>
-  <description>JUnit extension: the API layer in this JVM, with a fabric8 client.</description>
+  <description>JUnit extension that provides an in-process API server and a fabric8 client.</description>
 
   <properties>
-    <!-- Most modules wait for this one, and its long tests mostly wait too. -->
+    <!-- Most modules depend on this one, and its long tests are mostly idle. -->
     <forkCount>2</forkCount>
   </properties>
 
@@ -37,11 +37,11 @@
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter-api</artifactId>
-      <!-- the user's: beside another version of the engine it would not run -->
+      <!-- provided by the user, because it must match their JUnit engine version -->
       <scope>provided</scope>
     </dependency>
 
-    <!-- for RoundTrip and Violations alone -->
+    <!-- only for RoundTrip and Violations -->
     <dependency>
       <groupId>io.davit</groupId>
       <artifactId>davit-webhook</artifactId>
@@ -52,7 +52,7 @@
       <artifactId>jakarta.validation-api</artifactId>
       <optional>true</optional>
     </dependency>
-    <!-- for @OperatorTest alone; it says which one is missing -->
+    <!-- only for @OperatorTest, which reports any that are missing -->
     <dependency>
       <groupId>io.davit</groupId>
       <artifactId>davit-operator</artifactId>

@@ -9,8 +9,8 @@
   </parent>
 
   <artifactId>davit-copies</artifactId>
-  <name>Davit copies</name>
-  <description>What operators need that keep copies: when they are made, where they go, which stay, and commands in pods.</description>
+  <name>Davit backup locations</name>
+  <description>Shared support for the backup operators: schedules, locations, retention and pod exec.</description>
 
   <dependencies>
     <dependency>

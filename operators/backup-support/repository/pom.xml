@@ -9,8 +9,8 @@
   </parent>
 
   <artifactId>davit-repository</artifactId>
-  <name>Davit repository</name>
-  <description>Where backups are kept: encrypted, each content once, in a directory or in S3.</description>
+  <name>Davit backup repository</name>
+  <description>The encrypted, deduplicated backup repository, in a directory or in S3.</description>
 
   <dependencies>
     <dependency>
@@ -45,7 +45,7 @@
       <groupId>software.amazon.awssdk</groupId>
       <artifactId>url-connection-client</artifactId>
     </dependency>
-    <!-- for the credentials of a service account in Amazon's clusters -->
+    <!-- for IAM roles for service accounts on Amazon EKS -->
     <dependency>
       <groupId>software.amazon.awssdk</groupId>
       <artifactId>sts</artifactId>
@@ -55,7 +55,7 @@
 
   <build>
     <plugins>
-      <!-- starts S3 for tests of those who keep copies -->
+      <!-- starts an S3 server for the backup operators' tests -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>

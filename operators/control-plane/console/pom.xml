@@ -10,14 +10,14 @@
 
   <artifactId>davit-console</artifactId>
   <name>Davit console</name>
-  <description>The web console: its page, and the sessions by which a browser uses the API.</description>
+  <description>The web console: its single-page application and browser sessions.</description>
 
   <dependencies>
     <dependency>
       <groupId>io.davit</groupId>
       <artifactId>davit-apiserver</artifactId>
     </dependency>
-    <!-- The page's libraries. libraries.lock names the file that is served of each, with its checksum. -->
+    <!-- The frontend libraries. libraries.lock lists the file served from each, with its checksum. -->
     <dependency>
       <groupId>org.webjars.npm</groupId>
       <artifactId>preact</artifactId>

@@ -10,7 +10,7 @@
 
   <artifactId>davit-controllers</artifactId>
   <name>Davit controllers</name>
-  <description>The controllers of a Kubernetes control plane, over HTTP: they run against any API server.</description>
+  <description>Kubernetes control plane controllers that run against any API server.</description>
 
   <dependencies>
     <dependency>

@@ -9,8 +9,8 @@
   </parent>
 
   <artifactId>davit-metrics</artifactId>
-  <name>Davit metrics</name>
-  <description>The API metrics.k8s.io: what nodes and pods use, for kubectl top and autoscalers.</description>
+  <name>Davit metrics server</name>
+  <description>The metrics.k8s.io API: node and pod resource usage for kubectl top and autoscalers.</description>
 
   <dependencies>
     <dependency>

@@ -10,7 +10,7 @@
 
   <artifactId>davit-scheduler</artifactId>
   <name>Davit scheduler</name>
-  <description>Gives pods to nodes, over HTTP: it runs against any API server.</description>
+  <description>A pod scheduler that runs against any API server.</description>
 
   <dependencies>
     <dependency>

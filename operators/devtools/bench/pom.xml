@@ -10,7 +10,7 @@
 
   <artifactId>davit-operator-bench</artifactId>
   <name>Davit operator bench</name>
-  <description>How fast operators and controllers are, each beside something that does the same.</description>
+  <description>Benchmarks of operators and controllers, each with a baseline.</description>
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>

@@ -10,7 +10,7 @@
 
   <artifactId>davit-development</artifactId>
   <name>Davit development</name>
-  <description>While you develop operators: an API server inside the application, which live reloads leave alone. Make it an optional dependency; Spring Boot then leaves it out of the packaged jar.</description>
+  <description>An embedded API server for operator development that survives live reloads. Declare it as an optional dependency, so that Spring Boot excludes it from the packaged jar.</description>
 
   <dependencies>
     <dependency>
@@ -57,7 +57,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
-          <!-- Descriptions of the properties, for IDEs. -->
+          <!-- Generates configuration metadata for IDEs. -->
           <annotationProcessorPaths combine.children="append">
             <path>
               <groupId>org.springframework.boot</groupId>

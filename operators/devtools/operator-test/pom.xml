@@ -10,7 +10,7 @@
 
   <artifactId>davit-operator-test</artifactId>
   <name>Davit operator test</name>
-  <description>All that @OperatorTest needs: the API layer in the test's JVM, and controllers that tidy up.</description>
+  <description>The dependencies of @OperatorTest: an in-process API server, and controllers such as the garbage collector.</description>
 
   <dependencies>
     <dependency>
@@ -47,7 +47,7 @@
       <artifactId>davit-balancer</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- the recorded answers of clusters that have controllers -->
+    <!-- recorded responses from clusters with controllers -->
     <dependency>
       <groupId>io.davit</groupId>
       <artifactId>davit-conformance</artifactId>

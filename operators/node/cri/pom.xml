@@ -9,7 +9,7 @@
   </parent>
 
   <artifactId>davit-containers</artifactId>
-  <name>Davit containers</name>
+  <name>Davit CRI runtime</name>
   <description>The node agent on a CRI runtime such as containerd, with the node's pod network, Services, DNS and policies.</description>
 
   <dependencies>

@@ -10,7 +10,7 @@
 
   <artifactId>davit-dns</artifactId>
   <name>Davit DNS</name>
-  <description>Answers for a cluster's names on this machine, as CoreDNS does inside of the cluster.</description>
+  <description>Serves cluster DNS on the local machine, as CoreDNS does inside a cluster.</description>
 
   <dependencies>
     <dependency>

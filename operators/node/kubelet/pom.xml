@@ -9,8 +9,8 @@
   </parent>
 
   <artifactId>davit-node</artifactId>
-  <name>Davit node</name>
-  <description>The agent of a node, with containers that are only simulated.</description>
+  <name>Davit node agent</name>
+  <description>The node agent, with a simulated container runtime.</description>
 
   <dependencies>
     <dependency>

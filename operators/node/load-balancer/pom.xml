@@ -9,8 +9,8 @@
   </parent>
 
   <artifactId>davit-balancer</artifactId>
-  <name>Davit balancer</name>
-  <description>Load balancers, node ports and Ingresses of a cluster, on loopback of the machine that it runs on.</description>
+  <name>Davit load balancer</name>
+  <description>Serves a cluster's LoadBalancer Services, node ports and Ingresses on the local loopback interface.</description>
 
   <dependencies>
     <dependency>

@@ -10,7 +10,7 @@
 
   <artifactId>davit-network</artifactId>
   <name>Davit network</name>
-  <description>What becomes of a connection in a cluster: names, Services, policies and Ingresses as decisions, without a network.</description>
+  <description>A model of cluster networking that evaluates DNS, Services, NetworkPolicies and Ingresses without sending traffic.</description>
 
   <dependencies>
     <dependency>
