@@ -33,6 +33,7 @@
     <module>framework/apimachinery/quota</module>
     <module>framework/apimachinery/rbac</module>
     <module>framework/apimachinery/pki</module>
+    <module>framework/apimachinery/grpc</module>
     <module>framework/apimachinery/patch</module>
     <module>framework/apimachinery/cel</module>
     <module>framework/apimachinery/policy</module>
@@ -97,6 +98,9 @@
     <excludedGroups>e2e</excludedGroups>
     <!-- The phase that builds the SBOMs and the executable jar, which only the packages need. -->
     <distribution.phase>none</distribution.phase>
+    <protobuf-maven-plugin.version>5.1.11</protobuf-maven-plugin.version>
+    <!-- Not newer than Spring Boot's protobuf-java, which rejects code from a later protoc. -->
+    <protoc.version>4.36.2</protoc.version>
     <commonmark.version>0.29.0</commonmark.version>
     <archunit.version>1.4.2</archunit.version>
     <rgxgen.version>2.0</rgxgen.version>
@@ -246,6 +250,24 @@
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
           <version>3.6.2</version>
+        </plugin>
+        <!-- Generates the messages in src/main/protobuf. -->
+        <plugin>
+          <groupId>io.github.ascopes</groupId>
+          <artifactId>protobuf-maven-plugin</artifactId>
+          <version>${protobuf-maven-plugin.version}</version>
+          <configuration>
+            <protoc>${protoc.version}</protoc>
+            <ignoreProjectDependencies>true</ignoreProjectDependencies>
+            <embedSourcesInClassOutputs>false</embedSourcesInClassOutputs>
+          </configuration>
+          <executions>
+            <execution>
+              <goals>
+                <goal>generate</goal>
+              </goals>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <groupId>org.cyclonedx</groupId>

@@ -97,6 +97,11 @@
       </dependency>
       <dependency>
         <groupId>io.davit</groupId>
+        <artifactId>davit-grpc</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.davit</groupId>
         <artifactId>davit-pki</artifactId>
         <version>${project.version}</version>
       </dependency>

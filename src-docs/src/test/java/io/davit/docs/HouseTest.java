@@ -54,10 +54,9 @@ class HouseTest {
                     "io.davit.operator.runtime.connection..",
                     "io.davit.app.local..",
                     "io.davit.balancer.http..",
-                    "io.davit.containers.cri..",
                     "io.davit.node.server..",
                     "io.davit.node.simulation.http..",
-                    "io.davit.storage.encryption.kms..")
+                    Room.GRPC.packages())
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("reactor..", "org.reactivestreams..", "io.netty..")

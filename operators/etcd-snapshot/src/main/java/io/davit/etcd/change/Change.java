@@ -1,8 +1,8 @@
 package io.davit.etcd.change;
 
 import com.google.protobuf.ByteString;
-import io.davit.etcd.member.Message;
 import io.davit.snapshot.RevisionKey;
+import io.etcd.jetcd.api.KeyValue;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +27,7 @@ public record Change(
     static Change deleted(long revision, long place, ByteString key) {
         return new Change(
                 new RevisionKey(revision, place, true),
-                new Message().with(1, key).bytes(),
+                KeyValue.newBuilder().setKey(key).build().toByteString(),
                 null,
                 false);
     }

@@ -1,11 +1,12 @@
 package io.davit.etcd.change;
 
-import com.google.protobuf.ByteString;
 import io.davit.etcd.member.EtcdException;
 import io.davit.etcd.member.EtcdException.Reason;
 import io.davit.etcd.member.Member;
-import io.davit.etcd.member.Message;
 import io.davit.etcd.member.Watch;
+import io.etcd.jetcd.api.Event;
+import io.etcd.jetcd.api.KeyValue;
+import io.etcd.jetcd.api.WatchResponse;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -33,7 +34,6 @@ public final class ChangeRecorder implements AutoCloseable {
     private static final int MAX_LINK = 48 << 20;
 
     private static final int MAX_KNOWN_LEASES = 10_000;
-    private static final int DELETE = 1;
 
     /** A lease that is gone when it is asked for had little time left. */
     private static final long SHORT_LEASE = 60;
@@ -118,10 +118,10 @@ public final class ChangeRecorder implements AutoCloseable {
 
     private void receive() throws InterruptedException {
         long left = changes.isEmpty() || fragmented ? pause : pause - (System.nanoTime() - since);
-        Optional<Message> answer = left > 0 ? watch.next(Duration.ofNanos(left)) : Optional.empty();
+        Optional<WatchResponse> answer = left > 0 ? watch.next(Duration.ofNanos(left)) : Optional.empty();
         if (answer.isPresent()) {
             heard = System.nanoTime();
-            long revision = answer.get().message(1).number(3);
+            long revision = answer.get().getHeader().getRevision();
             backlog = backlog == 0 ? revision : backlog;
             refuseThePast(revision);
         } else if (System.nanoTime() - heard > SILENCE.toNanos()) {
@@ -130,20 +130,20 @@ public final class ChangeRecorder implements AutoCloseable {
         } else {
             watch.askForProgress();
         }
-        List<Message> events = answer.map(told -> told.messages(11)).orElse(List.of());
+        List<Event> events = answer.map(WatchResponse::getEventsList).orElse(List.of());
         if (known.size() > MAX_KNOWN_LEASES) {
             known.clear();
         }
         // First, because it can fail.
-        for (Message event : events) {
-            long lease = event.message(2).number(6);
+        for (Event event : events) {
+            long lease = event.getKv().getLease();
             if (lease != 0 && !known.containsKey(lease)) {
                 known.put(lease, ttl(lease));
             }
         }
         events.forEach(this::take);
         if (!events.isEmpty()) {
-            fragmented = answer.orElseThrow().isTrue(7);
+            fragmented = Watch.isFragment(answer.orElseThrow());
         }
     }
 
@@ -159,9 +159,9 @@ public final class ChangeRecorder implements AutoCloseable {
         }
     }
 
-    private void take(Message event) {
-        Message keyValue = event.message(2);
-        long revision = keyValue.number(3);
+    private void take(Event event) {
+        KeyValue keyValue = event.getKv();
+        long revision = keyValue.getModRevision();
         if (revision != seen && revision != seen + 1) {
             throw new EtcdException(
                     Reason.Gap,
@@ -178,10 +178,9 @@ public final class ChangeRecorder implements AutoCloseable {
         if (changes.isEmpty()) {
             since = System.nanoTime();
         }
-        ByteString whole = event.bytes(2);
-        boolean deletion = event.number(1) == DELETE;
-        Change change =
-                deletion ? Change.deleted(revision, place, keyValue.bytes(1)) : Change.written(revision, place, whole);
+        Change change = event.getType() == Event.EventType.DELETE
+                ? Change.deleted(revision, place, keyValue.getKey())
+                : Change.written(revision, place, keyValue.toByteString());
         changes.add(change.receivedAt(clock.instant(), revision > backlog));
         size += changes.getLast().size();
         if (size > MAX_LINK) {
@@ -190,7 +189,7 @@ public final class ChangeRecorder implements AutoCloseable {
                     "revision %d of etcd at %s changes too many keys to be recorded"
                             .formatted(revision, member.endpoint()));
         }
-        long lease = keyValue.number(6);
+        long lease = keyValue.getLease();
         if (lease != 0) {
             leases.put(lease, known.getOrDefault(lease, SHORT_LEASE));
         }

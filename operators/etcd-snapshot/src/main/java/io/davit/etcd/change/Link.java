@@ -1,9 +1,14 @@
 package io.davit.etcd.change;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.UnsafeByteOperations;
-import io.davit.etcd.member.Message;
+import io.davit.etcd.change.ChangesProto.StoredChange;
+import io.davit.etcd.change.ChangesProto.StoredLink;
+import io.davit.etcd.member.EtcdException;
+import io.davit.etcd.member.EtcdException.Reason;
 import io.davit.snapshot.RevisionKey;
+import java.io.IOException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -48,38 +53,41 @@ record Link(long after, long last, List<Change> changes, Map<Long, Long> leases)
     }
 
     byte[] bytes() {
-        Message message = new Message().with(1, after).with(2, last);
-        changes.forEach(change -> message.with(3, message(change)));
-        leases.forEach(
-                (id, seconds) -> message.with(4, new Message().with(1, id).with(2, seconds)));
-        return message.toByteArray();
+        var stored = StoredLink.newBuilder().setAfter(after).setLast(last).putAllLeaseTtls(leases);
+        changes.forEach(change -> stored.addChanges(stored(change)));
+        return stored.build().toByteArray();
     }
 
     static Link read(byte[] bytes) {
-        Message message = Message.read(UnsafeByteOperations.unsafeWrap(bytes));
-        Map<Long, Long> leases = new TreeMap<>();
-        message.messages(4).forEach(lease -> leases.put(lease.number(1), lease.number(2)));
-        return new Link(
-                message.number(1),
-                message.number(2),
-                message.messages(3).stream().map(Link::change).toList(),
-                leases);
+        // With aliasing, the changes share the array instead of copying it.
+        CodedInputStream in = UnsafeByteOperations.unsafeWrap(bytes).newCodedInput();
+        in.enableAliasing(true);
+        try {
+            StoredLink stored = StoredLink.parseFrom(in);
+            List<Change> changes =
+                    stored.getChangesList().stream().map(Link::change).toList();
+            return new Link(stored.getAfter(), stored.getLast(), changes, new TreeMap<>(stored.getLeaseTtlsMap()));
+        } catch (IOException e) {
+            throw new EtcdException(
+                    Reason.InvalidAnswer, "the recorded changes are not valid protobuf: " + e.getMessage(), e);
+        }
     }
 
-    private static Message message(Change change) {
+    private static StoredChange stored(Change change) {
         Instant received = change.received();
-        return new Message()
-                .with(1, ByteString.copyFrom(change.at().bytes()))
-                .with(2, change.keyValue())
-                .with(3, received == null ? 0 : ChronoUnit.NANOS.between(Instant.EPOCH, received))
-                .with(4, change.live() ? 1 : 0);
+        return StoredChange.newBuilder()
+                .setRevisionKey(ByteString.copyFrom(change.at().bytes()))
+                .setKeyValue(change.keyValue())
+                .setReceivedUnixNanos(received == null ? 0 : ChronoUnit.NANOS.between(Instant.EPOCH, received))
+                .setLive(change.live())
+                .build();
     }
 
-    private static Change change(Message message) {
+    private static Change change(StoredChange stored) {
         return new Change(
-                RevisionKey.read(message.bytes(1).toByteArray()),
-                message.bytes(2),
-                message.number(3) == 0 ? null : Instant.EPOCH.plusNanos(message.number(3)),
-                message.isTrue(4));
+                RevisionKey.read(stored.getRevisionKey().toByteArray()),
+                stored.getKeyValue(),
+                stored.getReceivedUnixNanos() == 0 ? null : Instant.EPOCH.plusNanos(stored.getReceivedUnixNanos()),
+                stored.getLive());
     }
 }

@@ -10,7 +10,6 @@ import io.davit.etcd.member.EtcdException.Reason;
 import io.davit.etcd.member.Hashed;
 import io.davit.etcd.member.Member;
 import io.davit.etcd.member.MemberStatus;
-import io.davit.etcd.member.SnapshotDownload;
 import io.davit.repository.Repository;
 import io.davit.repository.error.RepositoryException;
 import io.davit.repository.index.Entry;
@@ -54,8 +53,7 @@ public final class SnapshotCopies {
             Path file = folder.file(SNAPSHOT);
             MemberStatus status = member.status();
             String history = history(id, member, status.clusterId());
-            SnapshotDownload.save(
-                    member, file, bytes -> progress.accept("takes the snapshot: %d MB".formatted(bytes >> 20)));
+            member.saveSnapshot(file, bytes -> progress.accept("takes the snapshot: %d MB".formatted(bytes >> 20)));
             progress.accept("compares the snapshot with etcd");
             Hashed hashed = compared(member, file);
             progress.accept("keeps the snapshot");

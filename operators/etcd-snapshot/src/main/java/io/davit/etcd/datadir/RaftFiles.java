@@ -1,8 +1,17 @@
 package io.davit.etcd.datadir;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
+import io.davit.etcd.datadir.DataDirProto.ConfChange;
+import io.davit.etcd.datadir.DataDirProto.Entry;
+import io.davit.etcd.datadir.DataDirProto.HardState;
+import io.davit.etcd.datadir.DataDirProto.RaftSnapshot;
+import io.davit.etcd.datadir.DataDirProto.SnapFile;
+import io.davit.etcd.datadir.DataDirProto.SnapshotMetadata;
+import io.davit.etcd.datadir.DataDirProto.WalMetadata;
+import io.davit.etcd.datadir.DataDirProto.WalRecord;
+import io.davit.etcd.datadir.DataDirProto.WalSnapshot;
 import io.davit.etcd.datadir.InitialCluster.Peer;
-import io.davit.etcd.member.Message;
 import io.davit.model.json.Json;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -32,8 +41,9 @@ final class RaftFiles {
     static final long TERM = 1;
 
     /** Changes of members are entries of this type. */
-    private static final long MEMBERS_CHANGE = 1;
+    private static final int MEMBERS_CHANGE = 1;
 
+    private static final int ADD_NODE = 0;
     private static final String NEVER = "0001-01-01T00:00:00Z";
 
     private final InitialCluster cluster;
@@ -52,50 +62,46 @@ final class RaftFiles {
     void writeLog(Path folder, Peer self) throws IOException {
         Log log = new Log();
         log.add(CHECKSUM, ByteString.EMPTY);
-        log.add(METADATA, new Message().withAny(1, self.id()).withAny(2, cluster.id()));
-        log.add(SNAPSHOT, new Message().withAny(1, 0).withAny(2, 0));
+        log.add(METADATA, WalMetadata.newBuilder().setNodeId(self.id()).setClusterId(cluster.id()));
+        log.add(SNAPSHOT, WalSnapshot.newBuilder().setIndex(0).setTerm(0));
         long index = 0;
         for (Peer member : members) {
             index++;
-            Message join = new Message()
-                    .withAny(1, 0)
-                    .withAny(2, 0)
-                    .withAny(3, member.id())
-                    .with(4, json(describe(member)));
+            ByteString join = ConfChange.newBuilder()
+                    .setId(0)
+                    .setType(ADD_NODE)
+                    .setNodeId(member.id())
+                    .setContext(json(describe(member)))
+                    .build()
+                    .toByteString();
             log.add(
                     ENTRY,
-                    new Message()
-                            .withAny(1, MEMBERS_CHANGE)
-                            .withAny(2, TERM)
-                            .withAny(3, index)
-                            .with(4, join));
+                    Entry.newBuilder()
+                            .setType(MEMBERS_CHANGE)
+                            .setTerm(TERM)
+                            .setIndex(index)
+                            .setData(join));
         }
-        log.add(
-                STATE,
-                new Message()
-                        .withAny(1, TERM)
-                        .withAny(2, members.getFirst().id())
-                        .withAny(3, index));
-        log.add(SNAPSHOT, new Message().withAny(1, index).withAny(2, TERM));
+        long vote = members.getFirst().id();
+        log.add(STATE, HardState.newBuilder().setTerm(TERM).setVote(vote).setCommit(index));
+        log.add(SNAPSHOT, WalSnapshot.newBuilder().setIndex(index).setTerm(TERM));
         write(folder.resolve("%016x-%016x.wal".formatted(0, 0)), log.bytes.toByteArray());
     }
 
     void writeSnapshot(Path folder) throws IOException {
-        Message voters = new Message();
-        members.forEach(member -> voters.withAny(1, member.id()));
-        ByteString snapshot = new Message()
-                .with(1, json(store()))
-                .with(2, new Message().with(1, voters).withAny(2, index()).withAny(3, TERM))
-                .bytes();
+        var metadata = SnapshotMetadata.newBuilder().setIndex(index()).setTerm(TERM);
+        members.forEach(member -> metadata.getConfStateBuilder().addVoters(member.id()));
+        ByteString snapshot = RaftSnapshot.newBuilder()
+                .setData(json(store()))
+                .setMetadata(metadata)
+                .build()
+                .toByteString();
         CRC32C checksum = new CRC32C();
         checksum.update(snapshot.asReadOnlyByteBuffer());
+        var file = SnapFile.newBuilder().setCrc((int) checksum.getValue()).setData(snapshot);
         write(
                 folder.resolve("%016x-%016x.snap".formatted(TERM, index())),
-                new Message()
-                        .withAny(1, checksum.getValue())
-                        .with(2, snapshot)
-                        .bytes()
-                        .toByteArray());
+                file.build().toByteArray());
     }
 
     /** As members are kept in the log and in the database. */
@@ -176,18 +182,15 @@ final class RaftFiles {
         private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         private final CRC32C checksum = new CRC32C();
 
-        void add(int type, Message data) {
-            add(type, data.bytes());
+        void add(int type, Message.Builder data) {
+            add(type, data.build().toByteString());
         }
 
         void add(int type, ByteString data) {
             checksum.update(data.asReadOnlyByteBuffer());
-            byte[] record = new Message()
-                    .withAny(1, type)
-                    .withAny(2, checksum.getValue())
-                    .with(3, data)
-                    .bytes()
-                    .toByteArray();
+            var header = WalRecord.newBuilder().setType(type).setCrc((int) checksum.getValue());
+            byte[] record =
+                    (data.isEmpty() ? header : header.setData(data)).build().toByteArray();
             int filling = (FRAME - record.length % FRAME) % FRAME;
             // Its highest byte tells how many were filled in.
             long frame = record.length | (filling == 0 ? 0 : (0x80L | filling) << 56);

@@ -1,10 +1,10 @@
 package io.davit.etcd.datadir;
 
 import io.davit.etcd.change.Changes;
+import io.davit.etcd.datadir.DataDirProto.Lease;
 import io.davit.etcd.datadir.InitialCluster.Peer;
 import io.davit.etcd.member.EtcdException;
 import io.davit.etcd.member.EtcdException.Reason;
-import io.davit.etcd.member.Message;
 import io.davit.model.json.Json;
 import io.davit.snapshot.BoltWriter;
 import io.davit.snapshot.EtcdDatabase;
@@ -170,7 +170,7 @@ public final class RestoredMember {
         changes.leases()
                 .forEach((id, seconds) -> leases.put(
                         number(id),
-                        new Message().with(1, id).with(2, seconds).bytes().toByteArray()));
+                        Lease.newBuilder().setId(id).setTtl(seconds).build().toByteArray()));
         return leases;
     }
 

@@ -1,64 +1,84 @@
 package io.davit.etcd.member;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.UnknownFieldSet;
 import io.davit.etcd.member.EtcdException.Reason;
+import io.davit.grpc.GrpcCalls;
+import io.davit.grpc.GrpcChannels;
+import io.davit.snapshot.EtcdDatabase;
+import io.davit.snapshot.Finding;
+import io.davit.storage.etcd.connection.SnapshotDownload;
+import io.etcd.jetcd.api.AlarmRequest;
+import io.etcd.jetcd.api.AuthGrpc;
+import io.etcd.jetcd.api.AuthenticateRequest;
+import io.etcd.jetcd.api.ClusterGrpc;
+import io.etcd.jetcd.api.CompactionRequest;
+import io.etcd.jetcd.api.DefragmentRequest;
+import io.etcd.jetcd.api.HashKVRequest;
+import io.etcd.jetcd.api.HashKVResponse;
+import io.etcd.jetcd.api.KVGrpc;
+import io.etcd.jetcd.api.LeaseGrpc;
+import io.etcd.jetcd.api.LeaseTimeToLiveRequest;
+import io.etcd.jetcd.api.MaintenanceGrpc;
+import io.etcd.jetcd.api.MemberAddRequest;
+import io.etcd.jetcd.api.MemberListRequest;
+import io.etcd.jetcd.api.MemberPromoteRequest;
+import io.etcd.jetcd.api.MemberRemoveRequest;
+import io.etcd.jetcd.api.RangeRequest;
+import io.etcd.jetcd.api.SnapshotRequest;
+import io.etcd.jetcd.api.SnapshotResponse;
+import io.etcd.jetcd.api.StatusRequest;
+import io.etcd.jetcd.api.StatusResponse;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ChannelCredentials;
-import io.grpc.ClientInterceptors;
-import io.grpc.Grpc;
 import io.grpc.InsecureChannelCredentials;
-import io.grpc.ManagedChannel;
-import io.grpc.Metadata;
-import io.grpc.MethodDescriptor.MethodType;
+import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.grpc.stub.ClientCalls;
-import io.grpc.stub.MetadataUtils;
+import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One member, by its client URL: what is asked of it is answered by no other. Failures are {@link EtcdException}s.
+ * The operator's client of one etcd member, on the connection that the storage engine also uses. It adds password authentication and the maintenance
+ * calls, never fails over, and throws {@link EtcdException}s.
  *
  * @see <a href="https://etcd.io/docs/v3.6/dev-guide/api_reference_v3/">etcd's API</a>
  */
 public final class Member implements AutoCloseable {
 
-    private static final String MAINTENANCE = "etcdserverpb.Maintenance";
-    private static final String CLUSTER = "etcdserverpb.Cluster";
     private static final Duration SOON = Duration.ofSeconds(10);
 
     /** For what reads or writes the whole database. */
     private static final Duration LONG = Duration.ofMinutes(15);
 
-    private static final Duration SIGN_OF_LIFE = Duration.ofSeconds(20);
+    private static final Duration KEEP_ALIVE = Duration.ofSeconds(20);
 
     private static final ByteString ANY_KEY = ByteString.copyFrom(new byte[1]);
 
-    private static final int GET = 0;
-    private static final int DEACTIVATE = 2;
+    /** {@code MemberListRequest.linearizable}, which jetcd's message lacks. */
+    private static final int LINEARIZABLE = 1;
 
     private final String endpoint;
-    private final ManagedChannel channel;
-
-    /** For questions that a member without a leader must not answer from what it has. */
-    private final Channel led;
+    private final io.davit.storage.etcd.connection.Member connection;
 
     private final @Nullable User user;
     private final Token token = new Token();
 
-    private Member(String endpoint, ManagedChannel channel, @Nullable User user) {
+    private Member(String endpoint, URI url, ChannelCredentials credentials, @Nullable User user) {
         this.endpoint = endpoint;
-        this.channel = channel;
+        this.connection = new io.davit.storage.etcd.connection.Member(
+                url, GrpcChannels.remote(url, credentials, KEEP_ALIVE, KEEP_ALIVE));
         this.user = user;
-        this.led = ClientInterceptors.intercept(channel, MetadataUtils.newAttachHeadersInterceptor(needsLeader()));
     }
 
     /** @param tls needed for {@code https} */
@@ -80,20 +100,7 @@ public final class Member implements AutoCloseable {
         }
         ChannelCredentials credentials =
                 secured ? Objects.requireNonNull(tls).credentials() : InsecureChannelCredentials.create();
-        return new Member(
-                endpoint,
-                Grpc.newChannelBuilderForAddress(uri.getHost(), uri.getPort(), credentials)
-                        .maxInboundMessageSize(Integer.MAX_VALUE)
-                        .keepAliveTime(SIGN_OF_LIFE.toSeconds(), TimeUnit.SECONDS)
-                        .disableRetry()
-                        .build(),
-                user);
-    }
-
-    private static Metadata needsLeader() {
-        Metadata metadata = new Metadata();
-        metadata.put(Metadata.Key.of("hasleader", Metadata.ASCII_STRING_MARSHALLER), "true");
-        return metadata;
+        return new Member(endpoint, uri, credentials, user);
     }
 
     public String endpoint() {
@@ -107,22 +114,22 @@ public final class Member implements AutoCloseable {
      */
     public void catchUp() {
         // Reading any key does that, even one that does not exist.
-        call(led, "etcdserverpb.KV", "Range", new Message().with(1, ANY_KEY), SOON);
+        RangeRequest request = RangeRequest.newBuilder().setKey(ANY_KEY).build();
+        call(connection.requiringLeader(), KVGrpc.getRangeMethod(), request, SOON);
     }
 
     /** What the member itself knows, even if it is cut off from the others. */
     public MemberStatus status() {
-        Message answer = call(MAINTENANCE, "Status", new Message(), SOON);
-        Message header = answer.message(1);
+        StatusResponse status = call(MaintenanceGrpc.getStatusMethod(), StatusRequest.getDefaultInstance(), SOON);
         return new MemberStatus(
-                header.number(1),
-                header.number(2),
-                answer.text(2),
-                header.number(3),
-                answer.number(3),
-                answer.number(9),
-                answer.number(4),
-                answer.texts(8));
+                status.getHeader().getClusterId(),
+                status.getHeader().getMemberId(),
+                status.getVersion(),
+                status.getHeader().getRevision(),
+                status.getDbSize(),
+                status.getDbSizeInUse(),
+                status.getLeader(),
+                List.copyOf(status.getErrorsList()));
     }
 
     /**
@@ -144,74 +151,88 @@ public final class Member implements AutoCloseable {
     }
 
     private Hashed askForHash(long revision) {
-        Message answer = call(MAINTENANCE, "HashKV", new Message().with(1, revision), LONG);
+        HashKVRequest request = HashKVRequest.newBuilder().setRevision(revision).build();
+        HashKVResponse hash = call(MaintenanceGrpc.getHashKVMethod(), request, LONG);
         return new Hashed(
-                revision == 0 ? answer.message(1).number(3) : revision, answer.number(3), (int) answer.number(2));
+                revision == 0 ? hash.getHeader().getRevision() : revision, hash.getCompactRevision(), hash.getHash());
     }
 
-    /** The snapshot in parts, as the member sends them; no more than one is in memory. It has all that was written before. */
-    public Iterator<ByteString> snapshot() {
+    /**
+     * Saves a verified snapshot that includes every write acknowledged before the call.
+     *
+     * @param progress receives the number of bytes written so far
+     */
+    public void saveSnapshot(Path file, LongConsumer progress) throws IOException {
+        SnapshotDownload.save(snapshot(), file, progress, downloaded -> {
+            try (EtcdDatabase snapshot = EtcdDatabase.open(downloaded)) {
+                List<Finding> findings = snapshot.verify();
+                if (!findings.isEmpty()) {
+                    throw new EtcdException(
+                            Reason.DamagedSnapshot,
+                            "the snapshot from %s is corrupt: %s"
+                                    .formatted(endpoint, findings.getFirst().message()));
+                }
+            }
+        });
+    }
+
+    Iterator<SnapshotResponse> snapshot() {
         catchUp();
         authenticate();
-        Iterator<ByteString> answers = ClientCalls.blockingServerStreamingCall(
-                channel,
-                Methods.of(MAINTENANCE, "Snapshot", MethodType.SERVER_STREAMING),
+        return connection.stream(
+                MaintenanceGrpc.getSnapshotMethod(),
+                SnapshotRequest.getDefaultInstance(),
                 options().withDeadlineAfter(LONG.toMinutes() * 8, TimeUnit.MINUTES),
-                ByteString.EMPTY);
-        return new Iterator<>() {
-            @Override
-            public boolean hasNext() {
-                return asked(answers::hasNext);
-            }
-
-            @Override
-            public ByteString next() {
-                return Message.read(asked(answers::next)).bytes(3);
-            }
-        };
+                e -> failure(e.getStatus()));
     }
 
     /** Gives back the room that deleted keys have left. The member answers nobody else meanwhile. */
     public void defragment() {
-        call(MAINTENANCE, "Defragment", new Message(), LONG);
+        call(MaintenanceGrpc.getDefragmentMethod(), DefragmentRequest.getDefaultInstance(), LONG);
     }
 
     public List<Alarm> alarms() {
-        return call(MAINTENANCE, "Alarm", new Message().with(1, GET), SOON).messages(2).stream()
-                .map(alarm -> new Alarm(alarm.number(1), type(alarm.number(2))))
+        return call(MaintenanceGrpc.getAlarmMethod(), AlarmRequest.getDefaultInstance(), SOON).getAlarmsList().stream()
+                .map(alarm -> new Alarm(alarm.getMemberID(), type(alarm.getAlarmValue())))
                 .toList();
     }
 
-    private static Alarm.Type type(long number) {
-        return number >= 0 && number < Alarm.Type.values().length
-                ? Alarm.Type.values()[(int) number]
-                : Alarm.Type.CORRUPT;
+    private static Alarm.Type type(int number) {
+        return number >= 0 && number < Alarm.Type.values().length ? Alarm.Type.values()[number] : Alarm.Type.CORRUPT;
     }
 
     public void disarm(Alarm alarm) {
-        Message request = new Message()
-                .with(1, DEACTIVATE)
-                .with(2, alarm.memberId())
-                .with(3, alarm.type().ordinal());
-        call(MAINTENANCE, "Alarm", request, SOON);
+        AlarmRequest request = AlarmRequest.newBuilder()
+                .setAction(AlarmRequest.AlarmAction.DEACTIVATE)
+                .setMemberID(alarm.memberId())
+                .setAlarmValue(alarm.type().ordinal())
+                .build();
+        call(MaintenanceGrpc.getAlarmMethod(), request, SOON);
     }
 
     /** Forgets what was before a revision, and returns when the room is free. */
     public void compact(long revision) {
-        call("etcdserverpb.KV", "Compact", new Message().with(1, revision).with(2, 1), LONG);
+        var request = CompactionRequest.newBuilder().setRevision(revision).setPhysical(true);
+        call(KVGrpc.getCompactMethod(), request.build(), LONG);
     }
 
     /** All members of its cluster, those that are lost among them. */
     public List<ListedMember> members() {
-        return call(CLUSTER, "MemberList", new Message().with(1, 1), SOON).messages(2).stream()
+        var request = MemberListRequest.newBuilder().setUnknownFields(flag(LINEARIZABLE));
+        return call(ClusterGrpc.getMemberListMethod(), request.build(), SOON).getMembersList().stream()
                 .map(member -> new ListedMember(
-                        member.number(1), member.text(2), member.texts(3), member.texts(4), member.isTrue(5)))
+                        member.getID(),
+                        member.getName(),
+                        List.copyOf(member.getPeerURLsList()),
+                        List.copyOf(member.getClientURLsList()),
+                        member.getIsLearner()))
                 .toList();
     }
 
     /** Has the cluster forget a member for good. */
     public void remove(ListedMember member) {
-        call(CLUSTER, "MemberRemove", new Message().with(1, member.id()), SOON);
+        var request = MemberRemoveRequest.newBuilder().setID(member.id());
+        call(ClusterGrpc.getMemberRemoveMethod(), request.build(), SOON);
     }
 
     /**
@@ -220,10 +241,9 @@ public final class Member implements AutoCloseable {
      * @return false while another one has none: etcd takes one at a time
      */
     public boolean addLearner(List<String> peerUrls) {
-        Message request = new Message().with(2, 1);
-        peerUrls.forEach(url -> request.with(1, ByteString.copyFromUtf8(url)));
+        var request = MemberAddRequest.newBuilder().addAllPeerURLs(peerUrls).setIsLearner(true);
         try {
-            call(CLUSTER, "MemberAdd", request, SOON);
+            call(ClusterGrpc.getMemberAddMethod(), request.build(), SOON);
             return true;
         } catch (EtcdException e) {
             if (String.valueOf(e.getMessage()).contains("too many learner members")) {
@@ -240,7 +260,8 @@ public final class Member implements AutoCloseable {
      */
     public boolean promote(ListedMember learner) {
         try {
-            call(CLUSTER, "MemberPromote", new Message().with(1, learner.id()), SOON);
+            var request = MemberPromoteRequest.newBuilder().setID(learner.id());
+            call(ClusterGrpc.getMemberPromoteMethod(), request.build(), SOON);
             return true;
         } catch (EtcdException e) {
             if (e.getCause() instanceof StatusRuntimeException refused
@@ -253,15 +274,22 @@ public final class Member implements AutoCloseable {
 
     /** For how long a lease was granted, in seconds; 0 if it is gone. */
     public long grantedTtl(long lease) {
-        return call("etcdserverpb.Lease", "LeaseTimeToLive", new Message().with(1, lease), SOON)
-                .number(4);
+        var request = LeaseTimeToLiveRequest.newBuilder().setID(lease);
+        return call(LeaseGrpc.getLeaseTimeToLiveMethod(), request.build(), SOON).getGrantedTTL();
     }
 
     /** Begins to tell of each change from a revision on. It ends when the member is cut off from the others. */
     public Watch watch(long revision) {
         // Etcd checks the token only when a watch starts.
         authenticate();
-        return new Watch(this, led, revision);
+        return new Watch(this, connection.requiringLeader(), revision);
+    }
+
+    /** Encodes {@code true} for a field that jetcd's message does not declare. */
+    static UnknownFieldSet flag(int field) {
+        return UnknownFieldSet.newBuilder()
+                .addField(field, UnknownFieldSet.Field.newBuilder().addVarint(1).build())
+                .build();
     }
 
     CallOptions options() {
@@ -273,12 +301,11 @@ public final class Member implements AutoCloseable {
         if (user == null) {
             return;
         }
-        Message request = new Message()
-                .with(1, ByteString.copyFromUtf8(user.name()))
-                .with(2, ByteString.copyFromUtf8(user.password()));
+        var request = AuthenticateRequest.newBuilder().setName(user.name()).setPassword(user.password());
         try {
-            token.set(send(led, "etcdserverpb.Auth", "Authenticate", request, CallOptions.DEFAULT, SOON)
-                    .text(2));
+            Channel channel = connection.requiringLeader();
+            token.set(send(channel, AuthGrpc.getAuthenticateMethod(), request.build(), CallOptions.DEFAULT, SOON)
+                    .getToken());
         } catch (EtcdException e) {
             if (!String.valueOf(e.getMessage()).contains("authentication is not enabled")) {
                 throw e;
@@ -287,72 +314,52 @@ public final class Member implements AutoCloseable {
         }
     }
 
-    private Message call(String service, String method, Message request, Duration patience) {
-        return call(channel, service, method, request, patience);
+    private <Q, R> R call(MethodDescriptor<Q, R> method, Q request, Duration patience) {
+        return call(connection.channel(), method, request, patience);
     }
 
-    private Message call(Channel through, String service, String method, Message request, Duration patience) {
+    private <Q, R> R call(Channel through, MethodDescriptor<Q, R> method, Q request, Duration patience) {
         try {
-            return send(through, service, method, request, options(), patience);
+            return send(through, method, request, options(), patience);
         } catch (EtcdException e) {
             if (user == null || e.reason() != Reason.Denied) {
                 throw e;
             }
             // There is no token yet, or it has expired. Etcd has not applied the request.
             authenticate();
-            return send(through, service, method, request, options(), patience);
+            return send(through, method, request, options(), patience);
         }
     }
 
-    private Message send(
-            Channel through, String service, String method, Message request, CallOptions options, Duration patience) {
-        return Message.read(asked(() -> ClientCalls.blockingUnaryCall(
-                through,
-                Methods.of(service, method, MethodType.UNARY),
-                options.withDeadlineAfter(patience.toMillis(), TimeUnit.MILLISECONDS),
-                request.bytes())));
-    }
-
-    private interface Question<T> {
-        T ask();
-    }
-
-    private <T> T asked(Question<T> question) {
+    private <Q, R> R send(
+            Channel through, MethodDescriptor<Q, R> method, Q request, CallOptions options, Duration patience) {
         try {
-            return question.ask();
+            return GrpcCalls.call(through, method, request, options, patience);
         } catch (StatusRuntimeException e) {
             throw failure(e.getStatus());
         }
     }
 
     EtcdException failure(Status status) {
-        Throwable cause = status.getCause();
-        while (cause != null && cause.getCause() != null) {
-            cause = cause.getCause();
-        }
-        String said = cause == null || cause.getMessage() == null ? status.getDescription() : cause.getMessage();
+        String said = io.davit.storage.etcd.connection.Member.describe(status);
+        boolean malformed = status.getCause() instanceof InvalidProtocolBufferException;
         Reason reason = switch (status.getCode()) {
             case UNAVAILABLE, DEADLINE_EXCEEDED -> Reason.Unavailable;
             case CANCELLED -> Reason.Interrupted;
             case UNAUTHENTICATED, PERMISSION_DENIED -> Reason.Denied;
             case OUT_OF_RANGE -> Reason.Compacted;
-            default -> Token.isRejected(status) ? Reason.Denied : Reason.Refused;
+            default -> Token.isRejected(status) ? Reason.Denied : malformed ? Reason.InvalidAnswer : Reason.Refused;
         };
         if (reason == Reason.Denied) {
             said += user == null
                     ? "; name a Secret with the username and password of a user that has the role root"
                     : "; check the password of user %s, and that it has the role root".formatted(user);
         }
-        return new EtcdException(
-                reason,
-                "etcd at %s: %s"
-                        .formatted(
-                                endpoint, said == null ? status.getCode().name().toLowerCase(Locale.ROOT) : said),
-                status.asRuntimeException());
+        return new EtcdException(reason, "etcd at %s: %s".formatted(endpoint, said), status.asRuntimeException());
     }
 
     @Override
     public void close() {
-        channel.shutdownNow();
+        connection.channel().shutdownNow();
     }
 }

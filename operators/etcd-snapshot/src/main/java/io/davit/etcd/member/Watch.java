@@ -2,10 +2,14 @@ package io.davit.etcd.member;
 
 import com.google.protobuf.ByteString;
 import io.davit.etcd.member.EtcdException.Reason;
+import io.etcd.jetcd.api.WatchCreateRequest;
+import io.etcd.jetcd.api.WatchGrpc;
+import io.etcd.jetcd.api.WatchProgressRequest;
+import io.etcd.jetcd.api.WatchRequest;
+import io.etcd.jetcd.api.WatchResponse;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
 import io.grpc.Metadata;
-import io.grpc.MethodDescriptor.MethodType;
 import io.grpc.Status;
 import java.time.Duration;
 import java.util.Optional;
@@ -19,18 +23,21 @@ public final class Watch implements AutoCloseable {
     private static final ByteString EVERYTHING = ByteString.copyFrom(new byte[1]);
 
     /** Asks for responses no larger than etcd's {@code --max-request-bytes}. Otherwise one has up to 1,000 revisions, which may be gigabytes. */
-    private static final int FRAGMENT = 8;
+    private static final int REQUEST_FRAGMENT = 8;
+
+    /** {@code WatchResponse.fragment}. jetcd's messages declare neither field. */
+    private static final int RESPONSE_FRAGMENT = 7;
 
     private static final int MAX_RESPONSE_BYTES = 48 << 20;
 
     private final Member member;
-    private final ClientCall<ByteString, ByteString> call;
+    private final ClientCall<WatchRequest, WatchResponse> call;
 
     /** No more than one answer is under way: whoever reads slowly is sent nothing more. */
     private final BlockingQueue<Heard> heard = new LinkedBlockingQueue<>();
 
     private sealed interface Heard {
-        record Answer(ByteString bytes) implements Heard {}
+        record Answer(WatchResponse response) implements Heard {}
 
         record End(Status status) implements Heard {}
     }
@@ -38,12 +45,11 @@ public final class Watch implements AutoCloseable {
     Watch(Member member, Channel channel, long revision) {
         this.member = member;
         this.call = channel.newCall(
-                Methods.of("etcdserverpb.Watch", "Watch", MethodType.BIDI_STREAMING),
-                member.options().withMaxInboundMessageSize(MAX_RESPONSE_BYTES));
+                WatchGrpc.getWatchMethod(), member.options().withMaxInboundMessageSize(MAX_RESPONSE_BYTES));
         call.start(
                 new ClientCall.Listener<>() {
                     @Override
-                    public void onMessage(ByteString message) {
+                    public void onMessage(WatchResponse message) {
                         heard.add(new Heard.Answer(message));
                     }
 
@@ -54,17 +60,27 @@ public final class Watch implements AutoCloseable {
                 },
                 new Metadata());
         call.request(1);
-        Message everything = new Message()
-                .with(1, EVERYTHING)
-                .with(2, EVERYTHING)
-                .with(3, revision)
-                .with(FRAGMENT, 1);
-        call.sendMessage(new Message().with(1, everything).bytes());
+        var everything = WatchCreateRequest.newBuilder()
+                .setKey(EVERYTHING)
+                .setRangeEnd(EVERYTHING)
+                .setStartRevision(revision)
+                .setUnknownFields(Member.flag(REQUEST_FRAGMENT));
+        call.sendMessage(WatchRequest.newBuilder().setCreateRequest(everything).build());
+    }
+
+    /** Returns whether the next response continues this one, possibly within the same revision. */
+    public static boolean isFragment(WatchResponse response) {
+        return response.getUnknownFields()
+                .getField(RESPONSE_FRAGMENT)
+                .getVarintList()
+                .contains(1L);
     }
 
     /** Asks up to which revision everything was told. The answer has no events. */
     public void askForProgress() {
-        call.sendMessage(new Message().with(3, new Message()).bytes());
+        call.sendMessage(WatchRequest.newBuilder()
+                .setProgressRequest(WatchProgressRequest.getDefaultInstance())
+                .build());
     }
 
     /**
@@ -72,27 +88,28 @@ public final class Watch implements AutoCloseable {
      *
      * @throws EtcdException if there will be no more: with the reason {@code Compacted}, some changes are gone for good
      */
-    public Optional<Message> next(Duration patience) throws InterruptedException {
+    public Optional<WatchResponse> next(Duration patience) throws InterruptedException {
         return switch (heard.poll(patience.toMillis(), TimeUnit.MILLISECONDS)) {
             case null -> Optional.empty();
             case Heard.End end -> throw member.failure(end.status());
             case Heard.Answer answer -> {
                 call.request(1);
-                yield Optional.of(checked(Message.read(answer.bytes())));
+                yield Optional.of(checked(answer.response()));
             }
         };
     }
 
-    private Message checked(Message answer) {
-        if (answer.number(5) != 0) {
+    private WatchResponse checked(WatchResponse answer) {
+        if (answer.getCompactRevision() != 0) {
             throw new EtcdException(
                     Reason.Compacted,
                     "etcd at %s has compacted revision %d, so changes before it are gone"
-                            .formatted(member.endpoint(), answer.number(5)));
+                            .formatted(member.endpoint(), answer.getCompactRevision()));
         }
-        if (answer.isTrue(4)) {
+        if (answer.getCanceled()) {
             throw new EtcdException(
-                    Reason.Refused, "etcd at %s has ended the watch: %s".formatted(member.endpoint(), answer.text(6)));
+                    Reason.Refused,
+                    "etcd at %s has ended the watch: %s".formatted(member.endpoint(), answer.getCancelReason()));
         }
         return answer;
     }

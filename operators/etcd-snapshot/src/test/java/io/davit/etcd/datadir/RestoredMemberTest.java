@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.davit.etcd.change.Changes;
 import io.davit.etcd.member.Hashed;
 import io.davit.etcd.member.Member;
-import io.davit.etcd.member.SnapshotDownload;
 import io.davit.snapshot.EtcdDatabase;
 import io.davit.storage.etcd.EtcdServer;
 import io.davit.storage.etcd.NeedsEtcd;
@@ -39,7 +38,7 @@ class RestoredMemberTest {
             String lease = etcd.run("lease", "grant", "3600").split(" ")[1];
             etcd.run("put", "leased", "for an hour", "--lease=" + lease);
 
-            SnapshotDownload.save(member, file, bytes -> {});
+            member.saveSnapshot(file, bytes -> {});
             try (EtcdDatabase snapshot = EtcdDatabase.open(file)) {
                 revision = snapshot.revision();
                 Hashed hashed = member.hash(revision);

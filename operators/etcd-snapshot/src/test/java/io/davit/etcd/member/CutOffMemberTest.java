@@ -43,7 +43,7 @@ class CutOffMemberTest {
 
             assertThat(member.status().leaderId()).isZero();
             assertThatThrownBy(member::catchUp).hasMessageContaining("no leader");
-            assertThatThrownBy(() -> SnapshotDownload.save(member, folder.resolve("snapshot.db"), bytes -> {}))
+            assertThatThrownBy(() -> member.saveSnapshot(folder.resolve("snapshot.db"), bytes -> {}))
                     .isInstanceOfSatisfying(
                             EtcdException.class, e -> assertThat(e.reason()).isEqualTo(Reason.Unavailable));
             assertThat(folder.resolve("snapshot.db")).matches(Files::notExists);

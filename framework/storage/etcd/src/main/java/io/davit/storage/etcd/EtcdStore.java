@@ -11,11 +11,17 @@ import io.davit.storage.Subscription;
 import io.davit.storage.UnavailableException;
 import io.davit.storage.WatchListener;
 import io.davit.storage.etcd.connection.Members;
+import io.davit.storage.etcd.connection.SnapshotDownload;
 import io.davit.storage.watch.Watches;
 import io.etcd.jetcd.api.DeleteRangeRequest;
 import io.etcd.jetcd.api.KVGrpc;
+import io.etcd.jetcd.api.MaintenanceGrpc;
 import io.etcd.jetcd.api.ResponseOp;
+import io.etcd.jetcd.api.SnapshotRequest;
 import io.etcd.jetcd.api.TxnResponse;
+import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -258,7 +264,15 @@ public final class EtcdStore implements Store {
         }
         // The member that writes it must have all that was acknowledged.
         newest();
-        SnapshotDownload.write(members, directory, SNAPSHOT);
+        try {
+            Path file = Files.createDirectory(directory).resolve(SNAPSHOT);
+            var responses = members.stream(MaintenanceGrpc.getSnapshotMethod(), SnapshotRequest.getDefaultInstance());
+            SnapshotDownload.save(responses, file, _ -> {}, _ -> {});
+        } catch (FileAlreadyExistsException e) {
+            throw new StoreException(directory + " exists already: name a new directory", e);
+        } catch (IOException e) {
+            throw new StoreException("cannot write the snapshot to " + directory + ": " + e.getMessage(), e);
+        }
     }
 
     @Override

@@ -1,7 +1,9 @@
 package io.davit.storage.encryption.kms;
 
 import com.google.protobuf.ByteString;
-import io.davit.storage.encryption.kms.Plugin.Guarded;
+import io.davit.storage.encryption.kms.KmsProto.EncryptResponse;
+import io.davit.storage.encryption.kms.KmsProto.EncryptedObject;
+import io.davit.storage.encryption.kms.KmsProto.EncryptedObject.DekSourceType;
 import io.davit.storage.encryption.provider.Provider;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -10,7 +12,6 @@ import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -22,12 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class KmsProvider implements Provider {
 
-    private static final int DATA = 1;
-    private static final int KEY_ID = 2;
-    private static final int ENCRYPTED_KEY = 3;
-    private static final int ANNOTATIONS = 4;
-    private static final int KEY_TYPE = 5;
-    private static final String DERIVES = "1";
+    private static final DekSourceType SEED = DekSourceType.HKDF_SHA256_XNONCE_AES_GCM_SEED;
 
     private static final long ASK_AGAIN = Duration.ofMinutes(1).toNanos();
     private static final int MOST_KEYS = 1000;
@@ -54,7 +50,7 @@ public final class KmsProvider implements Provider {
     }
 
     /** @param since when the plugin last said that its key is still this one */
-    private record Writing(DataKey key, Guarded guarded, long since) {}
+    private record Writing(DataKey key, EncryptResponse encrypted, long since) {}
 
     @Override
     public byte[] prefix() {
@@ -64,12 +60,14 @@ public final class KmsProvider implements Provider {
     @Override
     public byte[] encrypt(byte[] about, byte[] value) throws GeneralSecurityException {
         Writing now = writing();
-        Map<Integer, ByteString> fields = new HashMap<>();
-        fields.put(DATA, ByteString.copyFrom(now.key.encrypt(about, value)));
-        fields.put(KEY_ID, ByteString.copyFromUtf8(now.guarded.keyId()));
-        fields.put(ENCRYPTED_KEY, now.guarded.encryptedKey());
-        fields.put(KEY_TYPE, ByteString.copyFromUtf8(DERIVES));
-        byte[] message = new Message(fields, now.guarded.annotations()).write(ANNOTATIONS, KEY_TYPE);
+        byte[] message = EncryptedObject.newBuilder()
+                .setEncryptedData(ByteString.copyFrom(now.key.encrypt(about, value)))
+                .setKeyId(now.encrypted.getKeyId())
+                .setEncryptedDekSource(now.encrypted.getCiphertext())
+                .putAllAnnotations(now.encrypted.getAnnotationsMap())
+                .setEncryptedDekSourceType(SEED)
+                .build()
+                .toByteArray();
         byte[] stored = Arrays.copyOf(prefix, prefix.length + message.length);
         System.arraycopy(message, 0, stored, prefix.length, message.length);
         return stored;
@@ -77,15 +75,15 @@ public final class KmsProvider implements Provider {
 
     @Override
     public byte[] decrypt(byte[] about, byte[] stored) throws GeneralSecurityException {
-        Message message = message(stored);
-        return key(message).decrypt(about, message.bytes(DATA));
+        EncryptedObject message = message(stored);
+        return key(message).decrypt(about, message.getEncryptedData().toByteArray());
     }
 
     /** While the plugin cannot tell, what it wrote is good as it is. */
     @Override
     public boolean isCurrent(byte[] stored) {
         try {
-            return message(stored).text(KEY_ID).equals(writing().guarded.keyId());
+            return message(stored).getKeyId().equals(writing().encrypted.getKeyId());
         } catch (GeneralSecurityException e) {
             return true;
         }
@@ -96,20 +94,19 @@ public final class KmsProvider implements Provider {
         plugin.close();
     }
 
-    private Message message(byte[] stored) throws GeneralSecurityException {
+    private EncryptedObject message(byte[] stored) throws GeneralSecurityException {
         try {
-            return Message.read(Arrays.copyOfRange(stored, prefix.length, stored.length), ANNOTATIONS);
+            return EncryptedObject.parser().parseFrom(stored, prefix.length, stored.length - prefix.length);
         } catch (IOException e) {
             throw new GeneralSecurityException("the stored data is no protobuf", e);
         }
     }
 
-    private DataKey key(Message message) throws GeneralSecurityException {
-        ByteString encrypted = message.fields().getOrDefault(ENCRYPTED_KEY, ByteString.EMPTY);
+    private DataKey key(EncryptedObject message) throws GeneralSecurityException {
+        ByteString encrypted = message.getEncryptedDekSource();
         DataKey key = known.get(encrypted);
         if (key == null) {
-            byte[] plain = plugin.decrypt(new Guarded(message.text(KEY_ID), encrypted, message.map()));
-            key = DataKey.of(plain, message.text(KEY_TYPE).equals(DERIVES));
+            key = DataKey.of(plugin.decrypt(message), message.getEncryptedDekSourceType() == SEED);
             known.put(encrypted, key);
         }
         return key;
@@ -122,12 +119,12 @@ public final class KmsProvider implements Provider {
             return present;
         }
         Writing next;
-        if (present != null && plugin.keyId().equals(present.guarded.keyId())) {
-            next = new Writing(present.key, present.guarded, now);
+        if (present != null && plugin.keyId().equals(present.encrypted.getKeyId())) {
+            next = new Writing(present.key, present.encrypted, now);
         } else {
             byte[] key = DataKey.random();
             next = new Writing(DataKey.of(key, true), plugin.encrypt(key), now);
-            known.put(next.guarded.encryptedKey(), next.key);
+            known.put(next.encrypted.getCiphertext(), next.key);
         }
         writing = next;
         return next;

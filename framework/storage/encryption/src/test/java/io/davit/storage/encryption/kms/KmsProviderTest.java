@@ -5,8 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.Empty;
+import com.google.protobuf.Message;
+import io.davit.grpc.GrpcCalls;
+import io.davit.storage.encryption.kms.KmsProto.DecryptRequest;
+import io.davit.storage.encryption.kms.KmsProto.DecryptResponse;
+import io.davit.storage.encryption.kms.KmsProto.EncryptRequest;
+import io.davit.storage.encryption.kms.KmsProto.EncryptResponse;
+import io.davit.storage.encryption.kms.KmsProto.StatusRequest;
+import io.davit.storage.encryption.kms.KmsProto.StatusResponse;
+import io.grpc.MethodDescriptor;
 import io.grpc.Server;
-import io.grpc.ServerCallHandler;
+import io.grpc.ServerMethodDefinition;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
 import io.grpc.netty.NettyServerBuilder;
@@ -57,32 +67,31 @@ class KmsProviderTest {
                 .bossEventLoopGroup(threads)
                 .workerEventLoopGroup(threads)
                 .addService(ServerServiceDefinition.builder(Plugin.SERVICE)
-                        .addMethod(
-                                Plugin.method("Status"),
-                                answer(
-                                        "status",
-                                        0,
-                                        0,
-                                        request -> Message.of(Map.of(
-                                                1, ByteString.copyFromUtf8("v2"),
-                                                2, ByteString.copyFromUtf8("ok"),
-                                                3, ByteString.copyFromUtf8("k1")))))
-                        .addMethod(
-                                Plugin.method("Encrypt"),
-                                answer(
-                                        "encrypt",
-                                        0,
-                                        3,
-                                        request -> new Message(
-                                                Map.of(1, flipped(request.bytes(1)), 2, ByteString.copyFromUtf8("k1")),
-                                                NOTE)))
-                        .addMethod(Plugin.method("Decrypt"), answer("decrypt", 4, 0, request -> {
-                            if (!request.text(3).equals("k1") || !request.map().equals(NOTE)) {
+                        .addMethod(method(
+                                "Status",
+                                StatusRequest.getDefaultInstance(),
+                                _ -> StatusResponse.newBuilder()
+                                        .setHealthz("ok")
+                                        .setKeyId("k1")
+                                        .build()))
+                        .addMethod(method(
+                                "Encrypt",
+                                EncryptRequest.getDefaultInstance(),
+                                request -> EncryptResponse.newBuilder()
+                                        .setCiphertext(flipped(request.getPlaintext()))
+                                        .setKeyId("k1")
+                                        .putAllAnnotations(NOTE)
+                                        .build()))
+                        .addMethod(method("Decrypt", DecryptRequest.getDefaultInstance(), request -> {
+                            if (!request.getKeyId().equals("k1")
+                                    || !request.getAnnotationsMap().equals(NOTE)) {
                                 throw Status.INVALID_ARGUMENT
                                         .withDescription("no such key")
                                         .asRuntimeException();
                             }
-                            return Message.of(Map.of(1, flipped(request.bytes(1))));
+                            return DecryptResponse.newBuilder()
+                                    .setPlaintext(flipped(request.getCiphertext()))
+                                    .build();
                         }))
                         .build())
                 .build()
@@ -95,21 +104,23 @@ class KmsProviderTest {
         var _ = threads.shutdownGracefully();
     }
 
-    private ServerCallHandler<byte[], byte[]> answer(
-            String name, int receivedMap, int sentMap, Function<Message, Message> how) {
-        return ServerCalls.asyncUnaryCall((request, answers) -> {
+    private <Q extends Message> ServerMethodDefinition<Q, Message> method(
+            String name, Q requestType, Function<Q, Message> handler) {
+        MethodDescriptor<Q, Message> method =
+                GrpcCalls.method(Plugin.SERVICE + "/" + name, requestType, Empty.getDefaultInstance());
+        return ServerMethodDefinition.create(method, ServerCalls.asyncUnaryCall((request, responses) -> {
             asked.add(name);
             try {
-                answers.onNext(how.apply(Message.read(request, receivedMap)).write(sentMap, 0));
-                answers.onCompleted();
-            } catch (IOException | RuntimeException e) {
-                answers.onError(e);
+                responses.onNext(handler.apply(request));
+                responses.onCompleted();
+            } catch (RuntimeException e) {
+                responses.onError(e);
             }
-        });
+        }));
     }
 
-    private static ByteString flipped(byte[] bytes) {
-        byte[] flipped = bytes.clone();
+    private static ByteString flipped(ByteString bytes) {
+        byte[] flipped = bytes.toByteArray();
         for (int i = 0; i < flipped.length; i++) {
             flipped[i] ^= 0x5a;
         }
@@ -137,7 +148,7 @@ class KmsProviderTest {
             assertThat(afterRestart.decrypt(ABOUT, stored)).asString(UTF_8).isEqualTo(VALUE);
             afterRestart.decrypt(ABOUT, stored);
         }
-        assertThat(asked).containsExactly("encrypt", "decrypt");
+        assertThat(asked).containsExactly("Encrypt", "Decrypt");
     }
 
     /** Made with the packages of kube-apiserver 1.36: with a key for each value, and as older versions did. */

@@ -60,7 +60,7 @@ enum Failure {
     }
 
     StoreException explain(URI member, StatusRuntimeException e, boolean write) {
-        String why = reason(e);
+        String why = Member.describe(e.getStatus());
         return switch (this) {
             case COMPACTED, FUTURE -> new RevisionRefusedException(this == COMPACTED, e);
             case FULL ->
@@ -82,22 +82,6 @@ enum Failure {
 
     private static String unreachable(URI member, String why) {
         return "etcd does not answer at " + member + ": " + why;
-    }
-
-    /** The innermost cause says most. */
-    private static String reason(StatusRuntimeException e) {
-        Status status = e.getStatus();
-        Throwable cause = status.getCause();
-        while (cause != null && cause.getCause() != null) {
-            cause = cause.getCause();
-        }
-        if (cause != null && cause.getMessage() != null) {
-            return cause.getMessage();
-        }
-        if (status.getCode() == Status.Code.DEADLINE_EXCEEDED) {
-            return "no answer in time";
-        }
-        return status.getDescription() == null ? status.getCode().toString() : status.getDescription();
     }
 
     private static boolean neverArrived(@Nullable Throwable cause) {

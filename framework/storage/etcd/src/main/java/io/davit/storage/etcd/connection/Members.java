@@ -1,21 +1,18 @@
 package io.davit.storage.etcd.connection;
 
+import io.davit.grpc.GrpcChannels;
 import io.davit.storage.StoreException;
 import io.davit.storage.UnavailableException;
 import io.davit.storage.UnknownOutcomeException;
 import io.grpc.CallOptions;
 import io.grpc.ChannelCredentials;
-import io.grpc.Grpc;
 import io.grpc.MethodDescriptor;
 import io.grpc.StatusRuntimeException;
-import io.grpc.stub.ClientCalls;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Supplier;
 
 /**
  * The servers of an etcd cluster. One of them is asked until it fails, then the next.
@@ -37,6 +34,11 @@ public final class Members implements AutoCloseable {
     private static final Duration SHORTEST_PAUSE = Duration.ofMillis(20);
     private static final Duration LONGEST_PAUSE = Duration.ofMillis(500);
 
+    /** etcd disconnects clients that ping more often than every 5 seconds. */
+    private static final Duration KEEP_ALIVE = Duration.ofSeconds(10);
+
+    private static final Duration KEEP_ALIVE_TIMEOUT = Duration.ofSeconds(5);
+
     private final List<Member> members;
 
     private volatile int current;
@@ -53,15 +55,7 @@ public final class Members implements AutoCloseable {
     /** @param credentials for all of them */
     public static Members at(List<URI> urls, ChannelCredentials credentials) {
         return new Members(urls.stream()
-                .map(url -> new Member(
-                        url,
-                        Grpc.newChannelBuilderForAddress(url.getHost(), url.getPort(), credentials)
-                                .maxInboundMessageSize(Integer.MAX_VALUE)
-                                // Less than 5 seconds is what etcd takes for an attack.
-                                .keepAliveTime(10, TimeUnit.SECONDS)
-                                .keepAliveTimeout(5, TimeUnit.SECONDS)
-                                .disableServiceConfigLookUp()
-                                .build()))
+                .map(url -> new Member(url, GrpcChannels.remote(url, credentials, KEEP_ALIVE, KEEP_ALIVE_TIMEOUT)))
                 .toList());
     }
 
@@ -102,27 +96,8 @@ public final class Members implements AutoCloseable {
     /** Asks one member for what comes in many parts. */
     public <Q, A> Iterator<A> stream(MethodDescriptor<Q, A> method, Q request) {
         Member member = current();
-        Iterator<A> parts =
-                ClientCalls.blockingServerStreamingCall(member.channel(), method, CallOptions.DEFAULT, request);
-        return new Iterator<>() {
-            @Override
-            public boolean hasNext() {
-                return explained(parts::hasNext);
-            }
-
-            @Override
-            public A next() {
-                return explained(parts::next);
-            }
-
-            private <T> T explained(Supplier<T> step) {
-                try {
-                    return step.get();
-                } catch (StatusRuntimeException e) {
-                    throw Failure.of(e).explain(member.url(), e, false);
-                }
-            }
-        };
+        return member.stream(
+                method, request, CallOptions.DEFAULT, e -> Failure.of(e).explain(member.url(), e, false));
     }
 
     private <Q, A> A call(MethodDescriptor<Q, A> method, Q request, Duration patience, boolean write) {

@@ -10,14 +10,10 @@ import io.etcd.jetcd.api.WatchProgressRequest;
 import io.etcd.jetcd.api.WatchRequest;
 import io.etcd.jetcd.api.WatchResponse;
 import io.grpc.CallOptions;
-import io.grpc.Channel;
-import io.grpc.ClientInterceptors;
-import io.grpc.Metadata;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.ClientResponseObserver;
-import io.grpc.stub.MetadataUtils;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -108,12 +104,8 @@ public final class WatchStream implements AutoCloseable {
     }
 
     private void start(WatchRequest request) {
-        Metadata needsLeader = new Metadata();
-        needsLeader.put(Metadata.Key.of("hasleader", Metadata.ASCII_STRING_MARSHALLER), "true");
-        Channel channel =
-                ClientInterceptors.intercept(member.channel(), MetadataUtils.newAttachHeadersInterceptor(needsLeader));
         ClientCalls.asyncBidiStreamingCall(
-                channel.newCall(WatchGrpc.getWatchMethod(), CallOptions.DEFAULT), new Answers());
+                member.requiringLeader().newCall(WatchGrpc.getWatchMethod(), CallOptions.DEFAULT), new Answers());
         send(request);
     }
 
