@@ -34,8 +34,7 @@ record FrontProxies(List<X509Certificate> authorities, List<String> names) {
                     List.of(JSON.readValue(data.getOrDefault("requestheader-allowed-names", "[]"), String[].class)));
         } catch (GeneralSecurityException | JsonProcessingException e) {
             throw new IllegalStateException(
-                    "the ConfigMap kube-system/extension-apiserver-authentication cannot be read: " + e.getMessage(),
-                    e);
+                    "cannot read the ConfigMap kube-system/extension-apiserver-authentication: " + e.getMessage(), e);
         }
     }
 

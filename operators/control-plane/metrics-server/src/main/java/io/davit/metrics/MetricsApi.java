@@ -56,7 +56,7 @@ final class MetricsApi implements HttpHandler {
                 answer = status(e.getCode() == 0 ? 500 : e.getCode(), "", String.valueOf(e.getMessage()));
             } catch (RuntimeException e) {
                 LOG.warn(
-                        "a request for metrics failed path={}",
+                        "metrics request failed path={}",
                         exchange.getRequestURI().getPath(),
                         e);
                 answer = status(500, "InternalError", "Internal error occurred: " + e.getMessage());

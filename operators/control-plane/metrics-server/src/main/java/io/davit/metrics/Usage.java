@@ -57,7 +57,7 @@ final class Usage {
         try {
             summary = api.read("/api/v1/nodes/" + node + "/proxy/stats/summary", "application/json", JsonNode.class);
         } catch (KubernetesClientException e) {
-            LOG.warn("no metrics of node {}: {}", node, e.getMessage());
+            LOG.warn("cannot scrape node {}: {}", node, e.getMessage());
             summary = MissingNode.getInstance();
         }
         return new Answer(clock.get(), summary);

@@ -44,7 +44,7 @@ class ExplainCommandTest {
                     .isEqualTo(1);
         }
         assertThat(said.toString())
-                .contains("shop/web has no node yet.", "It fits 0 of 1 nodes.", "node(s) were unschedulable")
+                .contains("shop/web is not scheduled yet.", "It fits 0 of 1 nodes.", "node(s) were unschedulable")
                 .contains("davit explain schedule: there is no pod \"web\" in the namespace default");
         assertThat(run(
                         "explain",
@@ -97,8 +97,8 @@ class ExplainCommandTest {
         assertThat(said.toString())
                 .contains(
                         "shop/web reaches db:5432.",
-                        "db.shop.svc.cluster.local. is 10.0.0.7",
-                        "Rules of node1 for Service shop/db in the mode ipvs:",
+                        "db.shop.svc.cluster.local. resolves to 10.0.0.7",
+                        "Rules of node1 for Service shop/db in ipvs mode:",
                         "TCP  10.0.0.7:5432 rr",
                         "davit explain connection: there is no pod \"web\" in the namespace default");
     }

@@ -207,7 +207,7 @@ class SymptomsTest {
     void aServiceIsNotReached() throws InterruptedException {
         explains(
                 "connection failing mislabelled:80",
-                "the selector of Service default/mislabelled, app=wbe, fits no pod; the closest is default/web with app=web");
+                "the selector of Service default/mislabelled, app=wbe, matches no pod; the closest is default/web with app=web");
         explains("connection failing web:8080", "default/web has no port 8080/TCP, only 80/TCP");
         explains("connection failing web:80", "NetworkPolicy default/closed isolates the pod for ingress");
     }

@@ -174,7 +174,7 @@ final class Answers {
         try {
             return Name.fromString(text);
         } catch (TextParseException e) {
-            throw new IllegalArgumentException("the API server let in a name that is none: " + text, e);
+            throw new IllegalArgumentException("the API server accepted an invalid DNS name: " + text, e);
         }
     }
 }

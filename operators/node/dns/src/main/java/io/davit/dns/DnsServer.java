@@ -103,7 +103,7 @@ final class DnsServer implements AutoCloseable {
                 }
             } catch (IOException e) {
                 if (!datagrams.isClosed()) {
-                    LOG.log(Level.DEBUG, "A question over UDP got no answer", e);
+                    LOG.log(Level.DEBUG, "Failed to respond to a UDP query", e);
                 }
             }
         }
@@ -113,7 +113,7 @@ final class DnsServer implements AutoCloseable {
         try {
             reply(question, client);
         } catch (IOException e) {
-            LOG.log(Level.DEBUG, "A question over UDP got no answer", e);
+            LOG.log(Level.DEBUG, "Failed to respond to a UDP query", e);
         } finally {
             waiting.release();
         }
@@ -137,7 +137,7 @@ final class DnsServer implements AutoCloseable {
                 }
             } catch (IOException e) {
                 if (!connections.isClosed()) {
-                    LOG.log(Level.DEBUG, "A connection was not accepted", e);
+                    LOG.log(Level.DEBUG, "Failed to accept a connection", e);
                     LockSupport.parkNanos(100_000_000); // file descriptors may be exhausted
                 }
             }
@@ -163,7 +163,7 @@ final class DnsServer implements AutoCloseable {
                 out.write(framed);
             }
         } catch (IOException e) {
-            LOG.log(Level.TRACE, "A client is gone", e);
+            LOG.log(Level.TRACE, "A client disconnected", e);
         } finally {
             free.release();
         }
@@ -180,7 +180,7 @@ final class DnsServer implements AutoCloseable {
             int room = connected ? LARGEST : options == null ? SMALL : Math.max(SMALL, options.getPayloadSize());
             return answers.to(query, isReady()).map(each -> each.toWire(room)).orElse(null);
         } catch (IOException | RuntimeException e) {
-            LOG.log(Level.DEBUG, "A message was not understood", e);
+            LOG.log(Level.DEBUG, "Received a malformed message", e);
             return null;
         }
     }

@@ -29,7 +29,7 @@ record Upstream(List<InetSocketAddress> servers) {
                 }
             } catch (IOException e) {
                 System.getLogger(Upstream.class.getName())
-                        .log(System.Logger.Level.DEBUG, server + " did not answer", e);
+                        .log(System.Logger.Level.DEBUG, server + " did not respond", e);
             }
         }
         return Optional.empty();

@@ -56,7 +56,7 @@ final class Entrance {
                 }
             }
             if (last == null) {
-                throw new IOException("there is no node");
+                throw new IOException("the cluster has no nodes");
             }
             return last;
         });
@@ -78,15 +78,15 @@ final class Entrance {
                 return;
             }
             LOG.info(
-                    "refused a connection from={} to={} because={}",
+                    "rejected a connection from={} to={} because={}",
                     from,
                     way.to(),
                     taken.flatMap(Way.Branch::end)
                             .or(way::decisive)
                             .map(Step::because)
-                            .orElse("the endpoint is no pod"));
+                            .orElse("the endpoint is not a pod"));
         } catch (IOException | RuntimeException e) {
-            LOG.info("refused a connection because={}", e.getMessage());
+            LOG.info("rejected a connection because={}", e.getMessage());
         }
         Pods.refuse(client);
     }

@@ -19,7 +19,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves all Ingresses at one address, on the ports 80 and 443.
+ * Serves all Ingresses at one address, on ports 80 and 443.
  *
  * @see <a href="https://kubernetes.io/docs/concepts/services-networking/ingress-controllers/">Ingress controllers</a>
  */

@@ -76,7 +76,7 @@ final class IngressRoutes implements Routes {
         boolean silent = end.filter(step -> step.result() == Step.Result.DROPS).isPresent();
         return new Refusal(
                 silent ? 504 : 503,
-                end.map(Step::because).orElse("the endpoint of " + service.service() + " is no pod"));
+                end.map(Step::because).orElse("the endpoint of " + service.service() + " is not a pod"));
     }
 
     @Override

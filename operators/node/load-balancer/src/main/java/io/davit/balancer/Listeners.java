@@ -96,7 +96,7 @@ final class Listeners implements AutoCloseable {
                 Thread.ofVirtual().name("balancer-client").start(() -> to.accept(client));
             } catch (IOException e) {
                 if (listening.isOpen()) {
-                    LOG.debug("a connection was not accepted: {}", e.toString());
+                    LOG.debug("failed to accept a connection: {}", e.toString());
                     LockSupport.parkNanos(PAUSE); // file descriptors may be exhausted
                 }
             }
@@ -107,7 +107,7 @@ final class Listeners implements AutoCloseable {
         try {
             socket.close();
         } catch (IOException e) {
-            LOG.debug("a port was not closed: {}", e.toString());
+            LOG.debug("failed to close a port: {}", e.toString());
         }
     }
 

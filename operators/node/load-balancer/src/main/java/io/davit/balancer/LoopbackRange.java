@@ -30,7 +30,7 @@ public record LoopbackRange(Cidr block) {
                 || block.length() < SHORTEST
                 || block.length() > LONGEST) {
             throw new IllegalArgumentException(
-                    "must be a block of at least 8 loopback addresses, such as " + USUAL + ", not " + text);
+                    "must be a CIDR of at least 8 loopback addresses, such as " + USUAL + ", not " + text);
         }
         return new LoopbackRange(block);
     }

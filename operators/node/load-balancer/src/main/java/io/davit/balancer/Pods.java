@@ -17,7 +17,7 @@ import java.util.concurrent.Semaphore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Connects to ports of pods as {@code kubectl port-forward} does, so that it works wherever pods run. */
+/** Connects to pod ports as {@code kubectl port-forward} does, which works wherever the pods run. */
 final class Pods {
 
     private static final Logger LOG = LoggerFactory.getLogger(Pods.class);
@@ -38,7 +38,10 @@ final class Pods {
     /** Relays a connection to a pod's port until either side closes. */
     void join(SocketChannel from, Place to) {
         if (!free.tryAcquire()) {
-            LOG.warn("A connection to pod {} was refused: {} are open", to.pod(), CONNECTIONS);
+            LOG.warn(
+                    "Rejected a connection to pod {}: the limit of {} open connections is reached",
+                    to.pod(),
+                    CONNECTIONS);
             refuse(from);
             return;
         }
@@ -74,7 +77,7 @@ final class Pods {
                 Thread.sleep(LAST_WORDS);
                 forward.join().close();
             } catch (InterruptedException | IOException e) {
-                LOG.debug("a connection to a pod was not closed: {}", e.toString());
+                LOG.debug("failed to close a connection to a pod: {}", e.toString());
             }
         }
 
@@ -102,7 +105,7 @@ final class Pods {
             try (door) {
                 join(door.socket().accept().getChannel(), to);
             } catch (IOException e) {
-                LOG.debug("nobody came to the door of pod {}: {}", to.pod(), e.toString());
+                LOG.debug("no connection arrived at the tunnel to pod {}: {}", to.pod(), e.toString());
             }
         });
         return (InetSocketAddress) door.getLocalAddress();
@@ -113,7 +116,7 @@ final class Pods {
         try (client) {
             client.setOption(StandardSocketOptions.SO_LINGER, 0);
         } catch (IOException e) {
-            LOG.trace("the client is gone", e);
+            LOG.trace("the client disconnected", e);
         }
     }
 }

@@ -147,7 +147,7 @@ public final class ServiceBalancer implements Controller {
             if (last != null) {
                 throw last;
             }
-            throw new IllegalArgumentException("no address is left in " + range);
+            throw new IllegalArgumentException("no free address in " + range);
         }
 
         private List<String> candidates(Key key, Service service) {

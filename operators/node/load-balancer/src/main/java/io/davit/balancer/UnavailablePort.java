@@ -21,14 +21,14 @@ final class UnavailablePort extends IOException {
         String plain = why.toLowerCase(Locale.ROOT);
         if (plain.contains("denied")) {
             return new UnavailablePort(
-                    "port %d of %s is for administrators: allow it to all with sysctl net.ipv4.ip_unprivileged_port_start=%d"
+                    "port %d of %s is privileged: allow it for all users with sysctl net.ipv4.ip_unprivileged_port_start=%d"
                             .formatted(port, host, port),
                     false,
                     failure);
         }
         if (plain.contains("assign")) {
             return new UnavailablePort(
-                    "this machine has no address %s: on macOS, sudo ifconfig lo0 alias %s adds it"
+                    "this machine has no address %s: on macOS, add it with sudo ifconfig lo0 alias %s"
                             .formatted(host, host),
                     false,
                     failure);

@@ -77,7 +77,7 @@ final class Arrival {
     private Step listening(Pod pod, int number) {
         String trouble = trouble(pod);
         if (trouble != null) {
-            return new Step("Port", Result.ENDS, "nothing listens: " + trouble);
+            return new Step("Port", Result.ENDS, "nothing is listening: " + trouble);
         }
         List<ContainerPort> declared = Port.declared(pod).toList();
         Optional<ContainerPort> found = declared.stream()
@@ -92,7 +92,7 @@ final class Arrival {
                     "a container declares " + number + "/" + protocol + (name == null ? "" : " (" + name + ")"));
         }
         return declared.isEmpty()
-                ? new Step("Port", Result.PASSES, "the pod declares no ports, and is taken to listen on " + number)
+                ? new Step("Port", Result.PASSES, "the pod declares no ports, and is assumed to listen on " + number)
                 : new Step(
                         "Port",
                         Result.UNSURE,
@@ -116,7 +116,7 @@ final class Arrival {
                 : pod.getStatus().getContainerStatuses().stream()
                         .filter(each ->
                                 each.getState() != null && each.getState().getWaiting() != null)
-                        .map(each -> "container " + each.getName() + " waits: "
+                        .map(each -> "container " + each.getName() + " is waiting: "
                                 + Objects.toString(each.getState().getWaiting().getReason(), "no reason given"))
                         .findFirst()
                         .orElse(null);

@@ -36,7 +36,7 @@ record Client(Peer peer, @Nullable Pod pod, String namespace) {
         return pod.map(Client::of)
                 .or(() -> node.map(found -> new Client(Peer.of(found), null, namespace)))
                 .orElseThrow(() -> new ConnectionException(
-                        "there is no pod \"%s\" in the namespace %s, and no such node: name another with -n, or see kubectl get pods -A"
+                        "there is no pod \"%s\" in the namespace %s, and no such node: select another namespace with -n, or see kubectl get pods -A"
                                 .formatted(text, namespace)));
     }
 

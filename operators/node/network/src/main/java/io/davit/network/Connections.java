@@ -87,7 +87,7 @@ public final class Connections {
     /** Returns the kube-proxy rules for the connection's Service on its first node, for comparison with a real node. */
     public String rules(Way way, RuleFormat format) {
         return way.entry()
-                .map(entry -> "%nRules of %s for Service %s in the mode %s:%n%s"
+                .map(entry -> "%nRules of %s for Service %s in %s mode:%n%s"
                         .formatted(
                                 entry.node().node().isEmpty()
                                         ? "a node"

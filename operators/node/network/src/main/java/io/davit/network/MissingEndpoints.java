@@ -29,7 +29,7 @@ final class MissingEndpoints {
         Map<String, String> selector =
                 Objects.requireNonNullElse(service.getSpec().getSelector(), Map.<String, String>of());
         if (selector.isEmpty()) {
-            return "Service " + key + " has no selector, and no EndpointSlice names endpoints for it";
+            return "Service " + key + " has no selector, and no EndpointSlice lists endpoints for it";
         }
         List<Pod> all = network.podsIn(key.namespace() == null ? "" : key.namespace());
         List<Pod> selected = all.stream()
@@ -37,7 +37,7 @@ final class MissingEndpoints {
                 .filter(pod -> !Addresses.hasEnded(pod))
                 .toList();
         if (selected.isEmpty()) {
-            return "the selector of Service %s, %s, fits no pod%s"
+            return "the selector of Service %s, %s, matches no pod%s"
                     .formatted(key, text(selector), closest(selector, all));
         }
         List<Pod> ready = selected.stream().filter(MissingEndpoints::isReady).toList();
@@ -55,8 +55,8 @@ final class MissingEndpoints {
                 .map(port -> "no ready pod of Service %s has a port named %s"
                         .formatted(key, port.getTargetPort().getStrVal()))
                 .findFirst()
-                .orElse("no EndpointSlice names the ready pods of Service " + key
-                        + ": does the endpointslice-controller run?");
+                .orElse("no EndpointSlice lists the ready pods of Service " + key
+                        + ": is the endpointslice-controller running?");
     }
 
     /** Describes a pod that partially matches the selector, and the labels that differ. */

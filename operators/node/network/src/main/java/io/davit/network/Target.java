@@ -38,7 +38,7 @@ record Target(String scheme, String host, String port, String path) {
         }
         Target target = new Target("", host, port, "");
         if (target.number() != null && (target.number() < 1 || target.number() > 65535)) {
-            throw new ConnectionException("a port is between 1 and 65535, not " + port);
+            throw new ConnectionException("the port must be between 1 and 65535, not " + port);
         }
         return target;
     }
@@ -59,8 +59,9 @@ record Target(String scheme, String host, String port, String path) {
     }
 
     private static ConnectionException unreadable(String text) {
-        return new ConnectionException("cannot read \"" + text
-                + "\": a target is like db:5432, 10.0.0.7:80, [fd00::7]:80, pod/web-0:80 or https://shop.example/cart");
+        return new ConnectionException(
+                "cannot read \"" + text
+                        + "\": expected a target such as db:5432, 10.0.0.7:80, [fd00::7]:80, pod/web-0:80 or https://shop.example/cart");
     }
 
     boolean isUrl() {

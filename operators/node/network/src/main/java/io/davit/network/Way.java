@@ -56,7 +56,7 @@ public record Way(String from, String to, List<Step> steps, List<Branch> branche
     /** Whether the destination is reachable. */
     public enum Reach {
         YES,
-        /** It depends on the endpoint. */
+        /** Only some of the endpoints are reachable. */
         SOMETIMES,
         UNSURE,
         NO

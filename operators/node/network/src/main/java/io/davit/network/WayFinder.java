@@ -109,14 +109,14 @@ final class WayFinder {
         if (found.outcome() != Outcome.KNOWN && !outside) {
             Optional<Pod> named = Client.pod(target.host(), client.namespace(), network);
             if (named.isPresent()) {
-                pass("Name", "pods have no short name in DNS: the address of pod " + Key.of(named.get()) + " is taken");
+                pass("Name", "pods have no short name in DNS: using the address of pod " + Key.of(named.get()));
                 return toPod(named.get());
             }
         }
         if (!resolver.ofCluster() && !outside) {
             return end(
                     Step.DNS,
-                    "the pod asks its node's DNS, which knows no names of the cluster: it needs the dnsPolicy "
+                    "the pod uses its node's resolver, which cannot resolve cluster names: set its dnsPolicy to "
                             + (Addresses.sharesNodesNetwork(pod) ? "ClusterFirstWithHostNet" : "ClusterFirst"));
         }
         Optional<String> silence = resolver.ofCluster() ? silence() : Optional.empty();
@@ -127,7 +127,7 @@ final class WayFinder {
             if (target.isUrl() && hasIngressFor(target.host())) {
                 return throughIngress();
             }
-            pass(Step.DNS, target.host() + " is no name of the cluster");
+            pass(Step.DNS, target.host() + " is not a cluster DNS name");
             return toOutside(null);
         }
         if (found.outcome() != Outcome.KNOWN) {
@@ -138,10 +138,10 @@ final class WayFinder {
 
     private List<Branch> toFound(Resolver.Found found) {
         if (!found.target().isEmpty()) {
-            pass(Step.DNS, "%s is another name of %s".formatted(found.name(), found.target()));
+            pass(Step.DNS, "%s is an alias for %s".formatted(found.name(), found.target()));
             return toOutside(null);
         }
-        pass(Step.DNS, "%s is %s".formatted(found.name(), Way.some(found.addresses())));
+        pass(Step.DNS, "%s resolves to %s".formatted(found.name(), Way.some(found.addresses())));
         Service service =
                 ClusterNames.owner(found.name()).flatMap(network::service).orElse(null);
         if (service != null && Addresses.ofCluster(service).containsAll(found.addresses())) {
@@ -171,7 +171,7 @@ final class WayFinder {
         return asking.at(client.peer(), servers.getFirst())
                 .end()
                 .map(step ->
-                        "no question for %s gets to the cluster's DNS: %s".formatted(target.host(), step.because()));
+                        "queries for %s do not reach the cluster DNS: %s".formatted(target.host(), step.because()));
     }
 
     /** Returns whether a name appears to be external: it contains neither a namespace nor a Service name. */
@@ -203,7 +203,7 @@ final class WayFinder {
         String others = network.namespacesWithService(wanted.name()).stream()
                 .map(namespace -> wanted.name() + "." + namespace)
                 .collect(joining(", "));
-        return "there is no Service " + wanted + (others.isEmpty() ? "" : ", but " + others);
+        return "there is no Service " + wanted + (others.isEmpty() ? "" : "; did you mean " + others);
     }
 
     private Key key(String name) {
@@ -228,21 +228,21 @@ final class WayFinder {
         if (Frontend.isAlias(service)) {
             pass(
                     "Service",
-                    "%s is another name of %s"
+                    "%s is an alias for %s"
                             .formatted(key(name), service.getSpec().getExternalName()));
             return toOutside(null);
         }
         if (Frontend.isHeadless(service)) {
-            return end("Service", "%s is headless: only the cluster's DNS knows its endpoints".formatted(key(name)));
+            return end(
+                    "Service",
+                    "%s is headless: its endpoints can be found only through the cluster DNS".formatted(key(name)));
         }
         return client.side() != Side.OUTSIDE
                 ? toService(service, Door.CLUSTER_IP)
                 : entrance(service)
                         .map(door -> toService(service, door))
                         .orElseGet(() -> end(
-                                "Service",
-                                "%s is of type ClusterIP: it has no address outside of the cluster"
-                                        .formatted(key(name))));
+                                "Service", "%s is of type ClusterIP: it has no external address".formatted(key(name))));
     }
 
     private static Optional<Door> entrance(Service service) {
@@ -271,7 +271,7 @@ final class WayFinder {
             return door == Door.CLUSTER_IP && client.side() == Side.OUTSIDE
                     ? end(
                             "Service",
-                            "%s is the ClusterIP of %s: nobody outside of the cluster knows the way"
+                            "%s is the ClusterIP of %s: it is not routable from outside the cluster"
                                     .formatted(address, Key.of(service)))
                     : toService(service, door);
         }
@@ -282,7 +282,7 @@ final class WayFinder {
     }
 
     private List<Branch> toNode(Node node, String address) {
-        int port = number("a port of a node is a number");
+        int port = number("specify the node's port as a number");
         Optional<Frontend> frontend = network.servicesOnNodePort(port).stream()
                 .flatMap(each -> Frontend.of(each).stream())
                 .filter(each -> each.nodePort() == port && each.protocol().equals(protocol))
@@ -312,7 +312,7 @@ final class WayFinder {
             return end("Pod", Key.of(pod) + " has no address yet");
         }
         if (client.side() == Side.OUTSIDE) {
-            steps.add(new Step("Pod", Result.UNSURE, "addresses of pods are rarely known outside of the cluster"));
+            steps.add(new Step("Pod", Result.UNSURE, "pod IPs are usually not routable from outside the cluster"));
         }
         int port = portOf(pod);
         return List.of(arrival.at(
@@ -332,7 +332,7 @@ final class WayFinder {
         }
         throw new ConnectionException(
                 target.port().isEmpty()
-                        ? "say which port of pod %s, as in %s:80".formatted(Key.of(pod), target.host())
+                        ? "specify a port of pod %s, as in %s:80".formatted(Key.of(pod), target.host())
                         : "no container of pod %s has a port named %s".formatted(Key.of(pod), target.port()));
     }
 
@@ -347,12 +347,12 @@ final class WayFinder {
     private List<Branch> toOutside(@Nullable Ip ip) {
         Peer there = new Peer.Outside(ip);
         if (client.side() == Side.OUTSIDE) {
-            throw new ConnectionException("nothing in the cluster is " + target.host());
+            throw new ConnectionException(target.host() + " is not in the cluster");
         }
         if (ip != null) {
-            pass("Address", ip + " is no address of the cluster");
+            pass("Address", ip + " is not a cluster address");
         }
-        steps.add(arrival.egress(client.peer(), there, new Port(number("say which port"), protocol, List.of())));
+        steps.add(arrival.egress(client.peer(), there, new Port(number("specify a port"), protocol, List.of())));
         return List.of();
     }
 
@@ -363,7 +363,7 @@ final class WayFinder {
         if (target.port().isEmpty()) {
             if (all.stream().map(Frontend::port).distinct().count() > 1) {
                 throw new ConnectionException(
-                        "say which port of Service %s: %s".formatted(Key.of(service), MissingEndpoints.ports(service)));
+                        "specify a port of Service %s: %s".formatted(Key.of(service), MissingEndpoints.ports(service)));
             }
             return all.stream().findFirst();
         }
@@ -415,7 +415,7 @@ final class WayFinder {
             case Delivery.Rejected _ ->
                 end("Endpoints", "refused: " + new MissingEndpoints(network).why(frontend.service()));
             case Delivery.Dropped dropped -> {
-                steps.add(new Step("Endpoints", Result.DROPS, "no answer: " + dropped.because()));
+                steps.add(new Step("Endpoints", Result.DROPS, "no response: " + dropped.because()));
                 yield List.of();
             }
             case Delivery.Sent sent -> {
@@ -437,7 +437,7 @@ final class WayFinder {
             parts.add(sent.because());
         }
         if (sent.masked() && client.side() == Side.OUTSIDE) {
-            parts.add("they see the address of a node");
+            parts.add("the source IP is masqueraded as a node's address");
         }
         if (frontend.affinity() > 0 && sent.to().size() > 1) {
             parts.add("sessionAffinity: a client keeps its endpoint for %d s".formatted(frontend.affinity()));
@@ -480,26 +480,26 @@ final class WayFinder {
         Peer controller = controllers.isEmpty() ? new Peer.Outside(null) : controllers.getFirst();
         if (client.side() == Side.POD) {
             steps.add(
-                    arrival.egress(client.peer(), controller, new Port(number("say which port"), protocol, List.of())));
+                    arrival.egress(client.peer(), controller, new Port(number("specify a port"), protocol, List.of())));
         }
         Frontend frontend = frontend(service, route.backend());
         if (frontend == null) {
             return end(
                     "Service",
-                    "%s has no such port as the Ingress names, only %s"
+                    "%s does not have the port that the Ingress specifies, only %s"
                             .formatted(Key.of(service), MissingEndpoints.ports(service)));
         }
         List<Backend> all = Backend.of(frontend, network.slicesOf(frontend.key()));
         if (!(Delivery.of(frontend, Door.CLUSTER_IP, Side.NODE, null, all, Viewpoint.ANY)
                 instanceof Delivery.Sent sent)) {
-            return end("Endpoints", "the controller answers 503: " + new MissingEndpoints(network).why(service));
+            return end("Endpoints", "the controller responds with 503: " + new MissingEndpoints(network).why(service));
         }
         pass(
                 "Endpoints",
                 choice(frontend, sent, all.size())
                         + (controllers.isEmpty()
-                                ? "; the controller's pods are not known, so it counts as outside of the cluster"
-                                : "; asked by the controller " + controller));
+                                ? "; the controller's pods are unknown, so it is treated as external"
+                                : "; proxied by the controller " + controller));
         return sent.to().stream().map(each -> arrival.at(controller, each)).toList();
     }
 

@@ -97,11 +97,11 @@ class ConnectionsTest {
         assertThatThrownBy(() -> connections.way("nobody", "db:5432", "shop", "TCP"))
                 .hasMessageContaining("there is no pod \"nobody\" in the namespace shop");
         assertThatThrownBy(() -> connections.way("web", "api", "shop", "TCP"))
-                .hasMessage("say which port of Service shop/api: 80/TCP (http), 9090/TCP (metrics)");
+                .hasMessage("specify a port of Service shop/api: 80/TCP (http), 9090/TCP (metrics)");
         assertThatThrownBy(() -> connections.way("web", "db:70000", "shop", "TCP"))
-                .hasMessage("a port is between 1 and 65535, not 70000");
+                .hasMessage("the port must be between 1 and 65535, not 70000");
         assertThatThrownBy(() -> connections.way("web", "ftp://db", "shop", "TCP"))
-                .hasMessageStartingWith("cannot read \"ftp://db\": a target is like db:5432");
+                .hasMessageStartingWith("cannot read \"ftp://db\": expected a target such as db:5432");
         assertThatThrownBy(() -> connections.way("web", "db:5432", "shop", "ICMP"))
                 .hasMessage("the protocol must be TCP, UDP or SCTP, not ICMP");
     }
@@ -122,7 +122,7 @@ class ConnectionsTest {
                 shop/web doesn't reach db:5432: NetworkPolicy shop/closed isolates the pod for ingress, and no rule allows it.
 
                 STEP             RESULT      BECAUSE
-                DNS              passes      db.shop.svc.cluster.local. is 10.0.1.3
+                DNS              passes      db.shop.svc.cluster.local. resolves to 10.0.1.3
                 Service          passes      port 5432/TCP of shop/db, through its ClusterIP
                 Endpoints        passes      10.1.2.1:5432
                 Egress policy    passes      no NetworkPolicy isolates the pod for egress

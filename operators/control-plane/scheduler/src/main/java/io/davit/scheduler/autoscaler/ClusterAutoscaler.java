@@ -187,7 +187,7 @@ public final class ClusterAutoscaler implements Controller {
                     .limit(MOST_AT_ONCE)
                     .toList();
             (empty.isEmpty() ? ripe.stream().limit(1).toList() : empty).forEach(node -> {
-                LOG.info("node {} is not needed", node.getMetadata().getName());
+                LOG.info("node {} is unneeded", node.getMetadata().getName());
                 drain.begin(node);
             });
         }

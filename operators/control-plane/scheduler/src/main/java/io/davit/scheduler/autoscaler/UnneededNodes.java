@@ -60,13 +60,15 @@ record UnneededNodes(Map<String, List<Pod>> idle, Map<String, String> kept) {
             String name = node.getMetadata().getName();
             List<Pod> moved = moving.getOrDefault(name, List.of());
             Optional<String> reason = Optional.<String>empty()
-                    .or(() -> targets.contains(name) ? Optional.of("takes pods of another") : Optional.empty())
+                    .or(() -> targets.contains(name)
+                            ? Optional.of("is the destination for pods of another node")
+                            : Optional.empty())
                     .or(() -> sizes.getOrDefault(group.name(), 0) <= group.least()
-                            ? Optional.of("its group has its least size")
+                            ? Optional.of("its node group is at its minimum size")
                             : Optional.empty())
                     .or(() -> reason(node, simulation.node(name), moved, budgets));
             if (reason.isEmpty() && !simulation.empty(node, moved, targets)) {
-                reason = Optional.of("its pods have no other place");
+                reason = Optional.of("its pods fit on no other node");
             }
             reason.ifPresentOrElse(why -> kept.put(name, why), () -> {
                 idle.put(name, moved);
@@ -92,7 +94,7 @@ record UnneededNodes(Map<String, List<Pod>> idle, Map<String, String> kept) {
         }
         double used = Math.max(used(state, Requests.CPU), used(state, Requests.MEMORY));
         if (used >= BUSY) {
-            return Optional.of("%.0f %% of it are requested".formatted(100 * used));
+            return Optional.of("%.0f%% of its resources are requested".formatted(100 * used));
         }
         List<PodDemand> demands = new ArrayList<>();
         for (Pod pod : moved) {

@@ -71,14 +71,14 @@ public record ExtenderSettings(
         } catch (IllegalArgumentException e) {
             // reported below
         }
-        throw part.problem("urlPrefix", "must be an address such as http://127.0.0.1:8888/scheduler, not " + prefix);
+        throw part.problem("urlPrefix", "must be a URL such as http://127.0.0.1:8888/scheduler, not " + prefix);
     }
 
     private static Duration timeout(Part part) {
         String text = part.text("httpTimeout", "5s");
         Matcher time = TIME.matcher(text);
         if (!time.matches()) {
-            throw part.problem("httpTimeout", "must be a time such as 500ms or 5s, not " + text);
+            throw part.problem("httpTimeout", "must be a duration such as 500ms or 5s, not " + text);
         }
         long number = Long.parseLong(time.group(1));
         return switch (time.group(2)) {

@@ -36,7 +36,7 @@ record Part(String path, JsonNode node) {
         Set<String> names = new TreeSet<>(Set.of(known));
         node.fieldNames().forEachRemaining(name -> {
             if (!names.contains(name)) {
-                throw problem(name, "is not supported; supported are " + String.join(", ", names));
+                throw problem(name, "is not supported; supported fields: " + String.join(", ", names));
             }
         });
         return this;
@@ -61,7 +61,7 @@ record Part(String path, JsonNode node) {
     String text(String field, String usual) {
         JsonNode value = node.path(field);
         if (has(field) && !value.isTextual()) {
-            throw problem(field, "must be a text, not " + value);
+            throw problem(field, "must be a string, not " + value);
         }
         return value.asText(usual);
     }
@@ -83,7 +83,7 @@ record Part(String path, JsonNode node) {
                 || !value.isIntegralNumber()
                 || value.intValue() < least
                 || value.intValue() > most) {
-            throw problem(field, "must be a whole number from %d to %d, not %s".formatted(least, most, value));
+            throw problem(field, "must be an integer from %d to %d, not %s".formatted(least, most, value));
         }
         return value.intValue();
     }

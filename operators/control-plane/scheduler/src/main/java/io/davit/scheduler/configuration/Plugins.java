@@ -55,7 +55,7 @@ public record Plugins(Point everywhere, Point filter, Point postFilter, Point sc
             if (!KNOWN.contains(name)) {
                 throw plugin.problem(
                         "name",
-                        "names \"%s\", which cannot be switched here; these can: %s"
+                        "\"%s\" is not a configurable plugin; supported plugins: %s"
                                 .formatted(
                                         name,
                                         String.join(

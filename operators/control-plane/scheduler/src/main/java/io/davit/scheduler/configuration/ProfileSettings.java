@@ -36,7 +36,7 @@ public record ProfileSettings(String schedulerName, int percentage, Plugins plug
         Packing packing = Packing.USUAL;
         for (Part each : configurations) {
             if (!each.only("name", "args").needed("name").equals(FIT)) {
-                throw each.problem("name", "must be " + FIT + ": other plugins have no settings here");
+                throw each.problem("name", "must be " + FIT + ": arguments of other plugins are not supported");
             }
             packing = packing(each.part("args")
                     .only("apiVersion", "kind", "scoringStrategy")

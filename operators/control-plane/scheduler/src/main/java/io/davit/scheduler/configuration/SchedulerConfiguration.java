@@ -73,7 +73,7 @@ public record SchedulerConfiguration(
         try {
             return new KubernetesJson().serialization().unmarshal(YamlTabs.toSpaces(text), JsonNode.class);
         } catch (RuntimeException e) {
-            throw new ConfigurationException("the file is no YAML: " + e.getMessage());
+            throw new ConfigurationException("the file is not valid YAML: " + e.getMessage());
         }
     }
 
@@ -81,7 +81,7 @@ public record SchedulerConfiguration(
         List<Part> parts = file.parts("profiles");
         if (parts.isEmpty()) {
             throw file.problem(
-                    "profiles", "is missing: name at least one scheduler, as profiles: [{schedulerName: mine}]");
+                    "profiles", "is required: define at least one profile, such as profiles: [{schedulerName: mine}]");
         }
         List<ProfileSettings> profiles = parts.stream()
                 .map(each -> ProfileSettings.of(each, percentage, parts.size() == 1))
@@ -92,7 +92,8 @@ public record SchedulerConfiguration(
                 throw parts.get(i)
                         .problem(
                                 "schedulerName",
-                                "is that of another profile: " + profiles.get(i).schedulerName());
+                                "is already used by another profile: "
+                                        + profiles.get(i).schedulerName());
             }
         }
         return profiles;

@@ -146,7 +146,7 @@ public final class Explanation {
         text.append("It fits %d of %d nodes.%n"
                 .formatted(fitting.size(), cluster.nodes().size()));
         if (!refusal.isEmpty()) {
-            return text.append("No node will do: ")
+            return text.append("It cannot be scheduled on any node: ")
                     .append(refusal)
                     .append(".\n")
                     .toString();
@@ -166,10 +166,10 @@ public final class Explanation {
     private String state() {
         String node = pod.getSpec().getNodeName();
         if (node != null && !node.isEmpty()) {
-            return " is on " + node + ". This is how it would be placed now.\n";
+            return " is on " + node + ". This is how it would be scheduled now.\n";
         }
         if (!pod.getSpec().getSchedulingGates().isEmpty()) {
-            return " waits until nobody holds it back any more: "
+            return " is blocked by scheduling gates: "
                     + pod.getSpec().getSchedulingGates().stream()
                             .map(PodSchedulingGate::getName)
                             .collect(joining(", "))
@@ -177,8 +177,8 @@ public final class Explanation {
         }
         String scheduler = pod.getSpec().getSchedulerName();
         return profile.schedulerName().equals(scheduler)
-                ? " has no node yet.\n"
-                : " has no node yet. It waits for the scheduler %s, which may decide otherwise than %s.%n"
+                ? " is not scheduled yet.\n"
+                : " is not scheduled yet. It uses the scheduler %s, which may decide differently from %s.%n"
                         .formatted(scheduler, profile.schedulerName());
     }
 
@@ -201,7 +201,7 @@ public final class Explanation {
     /** Describes which pods could be preempted for this pod. */
     private String wayOut() {
         return Decision.of(demand, cluster, profile, new Variation(0)) instanceof Decision.Preempting preempting
-                ? "It is more important than others: %s would have to leave %s.%n"
+                ? "It would preempt %s on %s.%n"
                         .formatted(
                                 preempting.victims().stream()
                                         .map(victim -> Key.of(victim.pod()).toString())

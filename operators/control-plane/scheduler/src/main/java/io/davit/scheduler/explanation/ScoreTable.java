@@ -62,6 +62,6 @@ final class ScoreTable {
                 .filter(each -> !each.tellsApart())
                 .map(each -> each.plugin().plugin() + " " + each.scores()[0])
                 .collect(joining(", "));
-        return table + (same.isEmpty() ? "" : "The same score everywhere: " + same + ".\n");
+        return table + (same.isEmpty() ? "" : "Same score on all nodes: " + same + ".\n");
     }
 }

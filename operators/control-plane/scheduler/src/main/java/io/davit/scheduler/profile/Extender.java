@@ -173,9 +173,9 @@ public final class Extender {
             }
             return JSON.readTree(response.body());
         } catch (JsonProcessingException e) {
-            throw new Failure(address(verb) + " did not answer with JSON");
+            throw new Failure(address(verb) + " did not respond with JSON");
         } catch (IOException e) {
-            throw new Failure(address(verb) + " did not answer: " + e);
+            throw new Failure(address(verb) + " did not respond: " + e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new Failure(address(verb) + ": interrupted");

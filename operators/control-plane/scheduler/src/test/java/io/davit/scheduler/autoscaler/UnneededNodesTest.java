@@ -14,7 +14,7 @@ class UnneededNodesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             1 |                                                                       | idle
-            2 |                                                                       | 50 % of it are requested
+            2 |                                                                       | 50% of its resources are requested
             1 | metadata: {}                                                          | pod default/p2 is not replicated
             1 | metadata: {annotations: {SAFE: "true"}}                               | idle
             1 | metadata: {annotations: {SAFE: "false"}, OWNED}                       | pod default/p2 has the annotation SAFE=false
@@ -22,7 +22,7 @@ class UnneededNodesTest {
             1 | spec: {volumes: [{name: tmp, emptyDir: {}}]}                          | pod default/p2 has local storage: tmp
             1 | spec: {volumes: [{name: tmp, emptyDir: {medium: Memory}}]}            | idle
             1 | spec: {volumes: [{name: logs, hostPath: {path: /var/log}}]}           | pod default/p2 has local storage: logs
-            1 | spec: {nodeSelector: {kubernetes.io/hostname: worker1}}               | its pods have no other place
+            1 | spec: {nodeSelector: {kubernetes.io/hostname: worker1}}               | its pods fit on no other node
             1 | spec: {priority: -20, nodeSelector: {kubernetes.io/hostname: worker1}} | idle
             1 | status: {phase: Succeeded}, metadata: {}                              | idle
             1 | metadata: {ownerReferences: [{apiVersion: apps/v1, kind: DaemonSet, name: d, uid: d, controller: true}]} | idle
@@ -61,8 +61,8 @@ class UnneededNodesTest {
 
         assertThat(town.idle("worker1")).isEqualTo("idle");
         assertThat(town.idle("worker2")).isEqualTo("idle");
-        assertThat(town.idle("worker3")).isEqualTo("its group has its least size");
-        assertThat(town.idle("spare1")).isEqualTo("its group has its least size");
+        assertThat(town.idle("worker3")).isEqualTo("its node group is at its minimum size");
+        assertThat(town.idle("spare1")).isEqualTo("its node group is at its minimum size");
     }
 
     @Test
@@ -73,7 +73,7 @@ class UnneededNodesTest {
                 .pod("worker2", "1", "");
 
         assertThat(town.idle("worker1")).isEqualTo("idle");
-        assertThat(town.idle("worker2")).isEqualTo("takes pods of another");
+        assertThat(town.idle("worker2")).isEqualTo("is the destination for pods of another node");
     }
 
     @Test

@@ -94,17 +94,17 @@ class ProfileTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            profiles: []                                                | profiles is missing: name at least one scheduler
-            profiles: [{schedulerName: a}, {schedulerName: a}]          | profiles[1].schedulerName is that of another profile: a
+            profiles: []                                                | profiles is required: define at least one profile
+            profiles: [{schedulerName: a}, {schedulerName: a}]          | profiles[1].schedulerName is already used by another profile: a
             profiles: [{schedulerName: a}, {}]                          | profiles[1].schedulerName is missing
-            profiles: [{percentageOfNodesToScore: 101}]                 | profiles[0].percentageOfNodesToScore must be a whole number from 0 to 100, not 101
-            profiles: [{plugins: {reserve: {}}}]                        | profiles[0].plugins.reserve is not supported; supported are filter, multiPoint
-            profiles: [{plugins: {score: {enabled: [{name: Mine}]}}}]   | profiles[0].plugins.score.enabled[0].name names "Mine", which cannot be switched here
+            profiles: [{percentageOfNodesToScore: 101}]                 | profiles[0].percentageOfNodesToScore must be an integer from 0 to 100, not 101
+            profiles: [{plugins: {reserve: {}}}]                        | profiles[0].plugins.reserve is not supported; supported fields: filter, multiPoint
+            profiles: [{plugins: {score: {enabled: [{name: Mine}]}}}]   | profiles[0].plugins.score.enabled[0].name "Mine" is not a configurable plugin
             profiles: [{pluginConfig: [{name: InterPodAffinity}]}]      | profiles[0].pluginConfig[0].name must be NodeResourcesFit
-            profile: []                                                 | profile is not supported; supported are apiVersion
+            profile: []                                                 | profile is not supported; supported fields: apiVersion
             profiles: 3                                                 | profiles must be a list
             {profiles: [{}], extenders: [{}]}                           | extenders[0].urlPrefix is missing
-            {profiles: [{}], extenders: [{urlPrefix: here}]}            | extenders[0].urlPrefix must be an address such as http://
+            {profiles: [{}], extenders: [{urlPrefix: here}]}            | extenders[0].urlPrefix must be a URL such as http://
             {profiles: [{}], extenders: [{urlPrefix: "http://e", preemptVerb: p}]} | extenders[0].preemptVerb is not supported
             """)
     void sayWhatIsWrongWithAFile(String text, String problem) {
@@ -120,7 +120,8 @@ class ProfileTest {
     void areReadFromAFileOfTheirKind() {
         assertThatThrownBy(() -> SchedulerConfiguration.read("kind: Pod"))
                 .hasMessageStartingWith("the file must begin with apiVersion: kubescheduler.config.k8s.io/v1");
-        assertThatThrownBy(() -> SchedulerConfiguration.read("a: [")).hasMessageStartingWith("the file is no YAML: ");
+        assertThatThrownBy(() -> SchedulerConfiguration.read("a: ["))
+                .hasMessageStartingWith("the file is not valid YAML: ");
         assertThatThrownBy(() -> SchedulerConfiguration.read("- a")).hasMessage("the file must be an object");
     }
 }

@@ -38,14 +38,14 @@ class ExplanationTest {
 
         assertThat(text.indexOf("free ")).as("the best first").isLessThan(text.indexOf("busy "));
         assertThat(text.lines().map(line -> line.replaceAll(" +", " ")))
-                .startsWith("default/p2 has no node yet.", "It fits 2 of 4 nodes.", "")
+                .startsWith("default/p2 is not scheduled yet.", "It fits 2 of 4 nodes.", "")
                 .contains(
                         "NODE REJECTED BY BECAUSE",
                         "old TaintToleration node(s) had untolerated taint(s)",
                         "closed NodeUnschedulable node(s) were unschedulable",
                         " TaintToleration node(s) had untolerated taint(s)")
                 .anyMatch(line -> line.startsWith("NODE TOTAL NodeResourcesFit ×1"))
-                .anyMatch(line -> line.startsWith("The same score everywhere: TaintToleration 100, NodeAffinity 0"))
+                .anyMatch(line -> line.startsWith("Same score on all nodes: TaintToleration 100, NodeAffinity 0"))
                 .anyMatch(line -> line.startsWith("No node is rejected by NodeName, NodeAffinity,"));
     }
 
@@ -55,7 +55,7 @@ class ExplanationTest {
         scene.node("b");
 
         assertThat(explain(on("a", scene.pod("", cpu("3")))))
-                .startsWith("default/p1 is on a. This is how it would be placed now.\nIt fits 2 of 2 nodes.\n");
+                .startsWith("default/p1 is on a. This is how it would be scheduled now.\nIt fits 2 of 2 nodes.\n");
     }
 
     @Test
@@ -64,7 +64,7 @@ class ExplanationTest {
         scene.add(on("a", scene.pod("", cpu("3"))));
 
         assertThat(explain(scene.pod("", cpu("3") + "\npriority: 5").pod()))
-                .contains("default/p1 would have to leave a.");
+                .contains("It would preempt default/p1 on a.");
     }
 
     @Test
@@ -73,6 +73,8 @@ class ExplanationTest {
 
         assertThat(explain(scene.pod("", "volumes: [{name: v, persistentVolumeClaim: {claimName: gone}}]")
                         .pod()))
-                .contains("It fits 0 of 1 nodes.", "No node will do: persistentvolumeclaim \"gone\" not found.");
+                .contains(
+                        "It fits 0 of 1 nodes.",
+                        "It cannot be scheduled on any node: persistentvolumeclaim \"gone\" not found.");
     }
 }

@@ -13,7 +13,7 @@ import java.util.Objects;
  */
 public final class Critical {
 
-    /** The priority of {@code system-cluster-critical}. */
+    /** The priority of {@code system-cluster-critical}, the lowest that makes a pod critical. */
     private static final int LOWEST = 2_000_000_000;
 
     private Critical() {}

@@ -94,7 +94,7 @@ final class Inbox extends InputStream {
             return count;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new InterruptedIOException("the client is gone");
+            throw new InterruptedIOException("the client disconnected");
         } finally {
             lock.unlock();
         }

@@ -32,7 +32,7 @@ record LogOptions(
         try {
             return sinceTime.isEmpty() ? Instant.EPOCH : Instant.parse(sinceTime);
         } catch (DateTimeParseException e) {
-            throw Refusal.badRequest("sinceTime must be a time such as 2026-01-31T10:00:00Z, not " + sinceTime);
+            throw Refusal.badRequest("sinceTime must be a timestamp such as 2026-01-31T10:00:00Z, not " + sinceTime);
         }
     }
 }

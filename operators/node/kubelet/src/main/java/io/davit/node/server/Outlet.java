@@ -24,10 +24,10 @@ final class Outlet {
             sent.await();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new InterruptedIOException("the client is gone");
+            throw new InterruptedIOException("the client disconnected");
         }
         if (!sent.isSuccess()) {
-            throw new IOException("the client is gone", sent.cause());
+            throw new IOException("the client disconnected", sent.cause());
         }
     }
 }

@@ -79,7 +79,7 @@ final class Processes {
                         new Size(next.path("Width").asInt(), next.path("Height").asInt()));
             }
         } catch (IOException e) {
-            // the last size stays
+            // Keep the previous terminal size.
         }
     }
 
@@ -102,7 +102,7 @@ final class Processes {
                     .put("message", Integer.toString(code));
             return status;
         } catch (InterruptedIOException e) {
-            throw new InterruptedException("the client is gone");
+            throw new InterruptedException("the client disconnected");
         } catch (IOException | RuntimeException e) {
             return status.put("status", "Failure")
                     .put("reason", "InternalError")

@@ -49,7 +49,7 @@ final class Requests extends SimpleChannelInboundHandler<FullHttpRequest> {
         } catch (IOException | InterruptedException e) {
             exchange.outlet().channel().close();
         } catch (RuntimeException e) {
-            LOG.error("request to a node failed path={}", exchange.path(), e);
+            LOG.error("kubelet request failed path={}", exchange.path(), e);
             exchange.outlet().channel().close();
         }
     }
@@ -65,7 +65,7 @@ final class Requests extends SimpleChannelInboundHandler<FullHttpRequest> {
     /** Handles connection errors, such as a failed TLS handshake or a disconnect in mid-message. */
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        LOG.debug("a connection to a node failed: {}", cause.toString());
+        LOG.debug("kubelet connection failed: {}", cause.toString());
         context.close();
     }
 }

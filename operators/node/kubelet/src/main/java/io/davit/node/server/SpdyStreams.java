@@ -129,7 +129,7 @@ final class SpdyStreams extends SimpleChannelInboundHandler<SpdyFrame> {
             stream.inbox.end();
         }
         SpdySynReplyFrame reply = new DefaultSpdySynReplyFrame(syn.streamId());
-        // clients cannot read a frame that has no headers at all
+        // Clients cannot parse a frame without headers.
         reply.headers().set("status", "200");
         context.writeAndFlush(reply);
         opened.add(stream);

@@ -65,7 +65,7 @@ final class Upgrade {
                         request.path(), best(protocols), false, LARGEST_FRAME)
                 .newHandshaker(request.request());
         if (handshaker == null) {
-            throw Refusal.badRequest("this version of WebSockets is not spoken here");
+            throw Refusal.badRequest("unsupported WebSocket version");
         }
         onEventLoop(() -> {
             handshaker.handshake(channel, request.request());

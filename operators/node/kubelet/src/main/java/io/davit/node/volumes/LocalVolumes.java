@@ -26,7 +26,7 @@ import java.util.Objects;
 /** Creates the {@code local} StorageClass, which is the default if there is no other, and provisions its volumes. */
 public final class LocalVolumes implements Controller {
 
-    /** The annotation in which a real node names the directory that holds its volumes. */
+    /** The annotation in which a real node publishes the directory that holds its volumes. */
     public static final String DIRECTORY = "davit.io/volume-directory";
 
     /** The provisioner of volumes that are directories on real nodes. */

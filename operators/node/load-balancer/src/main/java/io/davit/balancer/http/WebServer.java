@@ -106,7 +106,7 @@ public final class WebServer implements AutoCloseable {
                             credential.key(), credential.chain().toArray(X509Certificate[]::new))
                     .build();
         } catch (SSLException e) {
-            throw new IllegalStateException("a certificate cannot be used: " + e.getMessage(), e);
+            throw new IllegalStateException("invalid certificate: " + e.getMessage(), e);
         }
     }
 
@@ -125,7 +125,7 @@ public final class WebServer implements AutoCloseable {
                     case Routes.Backend backend -> handOn(request, response, secure, backend, query);
                 })
                 .onErrorResume(failure -> {
-                    LOG.info("no answer for host={} path={} because={}", asked.host(), path, failure.toString());
+                    LOG.info("no response for host={} path={} because={}", asked.host(), path, failure.toString());
                     return response.hasSentHeaders() ? Mono.error(failure) : refuse(response, 502, "Bad Gateway");
                 });
     }

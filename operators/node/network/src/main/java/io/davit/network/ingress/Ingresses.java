@@ -137,8 +137,8 @@ public final class Ingresses {
                 .filter(each -> each.getSpec().getRules().stream()
                         .anyMatch(
                                 rule -> hosts(request.host()).contains(Objects.requireNonNullElse(rule.getHost(), ""))))
-                .map(each ->
-                        "Ingress %s names the class %s, which does not exist".formatted(Key.of(each), classOf(each)))
+                .map(each -> "Ingress %s specifies the class %s, which does not exist"
+                        .formatted(Key.of(each), classOf(each)))
                 .collect(joining(", "));
         if (!unserved.isEmpty()) {
             return unserved;

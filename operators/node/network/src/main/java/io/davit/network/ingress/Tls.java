@@ -45,7 +45,7 @@ public record Tls(@Nullable Key secret, String problem) {
                 .flatMap(each -> secrets(each, host).stream())
                 .findFirst();
         return secret.map(key -> new Tls(key, problem(key, secrets, host)))
-                .orElseGet(() -> new Tls(null, "no Ingress names a Secret with a certificate for " + host));
+                .orElseGet(() -> new Tls(null, "no Ingress specifies a TLS Secret for " + host));
     }
 
     private static String problem(Key key, Function<Key, Optional<Secret>> secrets, String host) {

@@ -24,23 +24,23 @@ public final class Policies {
     public Verdict egress(Peer from, Peer to, Port port) {
         return from instanceof Peer.OfPod(var pod)
                 ? judge(pod, Direction.EGRESS, to, port)
-                : new Verdict.Exempt("policies are for pods with a network of their own");
+                : new Verdict.Exempt("NetworkPolicies apply only to pods on the pod network");
     }
 
     /** Evaluates the destination's ingress policies. */
     public Verdict ingress(Peer from, Peer to, Port port) {
         return to instanceof Peer.OfPod(var pod)
                 ? judge(pod, Direction.INGRESS, from, port)
-                : new Verdict.Exempt("policies are for pods with a network of their own");
+                : new Verdict.Exempt("NetworkPolicies apply only to pods on the pod network");
     }
 
     private Verdict judge(Pod pod, Direction direction, Peer other, Port port) {
         if (other instanceof Peer.OfPod(var itself) && Key.of(itself).equals(Key.of(pod))) {
-            return new Verdict.Exempt("no policy keeps a pod from itself");
+            return new Verdict.Exempt("a pod can always reach itself");
         }
         if (other instanceof Peer.OfNode node
                 && node.node().equals(pod.getSpec().getNodeName())) {
-            return new Verdict.Exempt("no policy comes between a pod and its own node");
+            return new Verdict.Exempt("traffic between a pod and its own node is always allowed");
         }
         String namespace = pod.getMetadata().getNamespace();
         List<NetworkPolicy> isolating = network.policiesIn(namespace).stream()

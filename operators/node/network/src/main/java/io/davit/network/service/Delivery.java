@@ -77,13 +77,13 @@ public sealed interface Delivery {
             return new Sent(
                     usable.cluster(),
                     side == Side.NODE,
-                    "externalTrafficPolicy: Local binds only clients from outside");
+                    "externalTrafficPolicy: Local applies only to external clients");
         }
         return door == Door.LOAD_BALANCER
                 ? new Sent(
                         readyNodes(all),
                         false,
-                        "externalTrafficPolicy: Local: the load balancer asks only nodes that have an endpoint")
+                        "externalTrafficPolicy: Local: the load balancer uses only nodes that have an endpoint")
                 : local(usable, "externalTrafficPolicy: Local", at);
     }
 
@@ -112,6 +112,6 @@ public sealed interface Delivery {
     }
 
     private static String near(Usable usable) {
-        return usable.near().isEmpty() ? "" : "hints in EndpointSlices: only endpoints for " + usable.near();
+        return usable.near().isEmpty() ? "" : "topology hints: only endpoints for " + usable.near();
     }
 }

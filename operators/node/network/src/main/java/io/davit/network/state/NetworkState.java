@@ -70,7 +70,7 @@ public final class NetworkState {
     private Indexed<?> of(Class<?> kind) {
         Indexed<?> found = kinds.get(kind);
         if (found == null) {
-            throw new IllegalArgumentException(kind.getSimpleName() + " decides about no connection");
+            throw new IllegalArgumentException(kind.getSimpleName() + " is not a kind that affects connectivity");
         }
         return found;
     }

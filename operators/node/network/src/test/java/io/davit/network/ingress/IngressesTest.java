@@ -113,7 +113,7 @@ class IngressesTest {
                 .yaml(ingress("a", "", "ingressClassName: nginx, " + rule("a.example", path("/", "Prefix", "s"))));
 
         assertThat(route(scene, "a.example", "/"))
-                .hasToString("Ingress shop/a names the class nginx, which does not exist");
+                .hasToString("Ingress shop/a specifies the class nginx, which does not exist");
 
         scene.yaml("""
                 apiVersion: networking.k8s.io/v1
@@ -133,8 +133,7 @@ class IngressesTest {
                         "tls: [{hosts: [\"*.example\"], secretName: cert}], "
                                 + rule("a.example", path("/", "Prefix", "s"))));
         assertThat(tls("a.example", scene).problem()).isEqualTo("there is no Secret shop/cert");
-        assertThat(tls("a.b.example", scene).problem())
-                .isEqualTo("no Ingress names a Secret with a certificate for a.b.example");
+        assertThat(tls("a.b.example", scene).problem()).isEqualTo("no Ingress specifies a TLS Secret for a.b.example");
 
         scene.yaml("{apiVersion: v1, kind: Secret, metadata: {namespace: shop, name: cert}, data: {tls.crt: aGk=}}");
         assertThat(tls("a.example", scene).problem()).isEqualTo("the Secret shop/cert lacks tls.crt or tls.key");
