@@ -68,19 +68,19 @@ import reactor.netty.http.HttpProtocol;
 import reactor.netty.resources.LoopResources;
 
 /**
- * The beans of the server, and the way of a request through them: TLS, the security chain with its one filter, the one handler.
- * Nothing else stands between a socket and an answer.
+ * Defines the server's beans. A request passes only through TLS, the security filter chain with its single filter, and
+ * the handler.
  */
 @Configuration(proxyBeanMethods = false)
 public class ApiServerConfiguration {
 
-    /** When all clients come back at once, each waits for the handshakes of the others. */
+    /** Generous, because handshakes queue up when all clients reconnect at once. */
     private static final Duration HANDSHAKE = Duration.ofSeconds(30);
 
-    /** How long a stop waits for clients to take what is sent. */
+    /** How long shutdown waits for clients to read pending responses. */
     private static final Duration LAST_ANSWERS = Duration.ofSeconds(1);
 
-    /** How long the head of a request may be: selectors and tokens of lists are part of it. */
+    /** The maximum size of the request line and headers, which include selectors and continue tokens. */
     private static final int HEAD = 64 * 1024;
 
     @Bean
@@ -163,7 +163,7 @@ public class ApiServerConfiguration {
             all.add(new BootstrapTokens(registry.catalog(), options.clock()));
         }
         all.addAll(options.authenticators());
-        // where everybody may do everything, nobody is let in unknown
+        // anonymous authentication is disabled when the authorizer allows everything
         all.add(new AnonymousUsers(path -> !options.authorization().allowsEverything()
                 && options.anonymousPaths().test(path)));
         return new Authenticators(all);
@@ -179,14 +179,14 @@ public class ApiServerConfiguration {
         return registry.authorizer();
     }
 
-    /** Closed after the last request has ended, since it is made before the server. */
+    /** Created before the server, so that it is closed after the last request completes. */
     @Bean
     Audit audit(DavitServerOptions options) {
         AuditOptions wanted = options.audit();
         return wanted == null ? Audit.NONE : Audit.start(wanted, options.clock());
     }
 
-    /** Closed after the last request has ended, as the audit is. */
+    /** Closed after the last request completes, like the audit backend. */
     @Bean
     Tracing tracing(DavitServerOptions options) {
         TracingSettings wanted = options.tracing();
@@ -276,8 +276,8 @@ public class ApiServerConfiguration {
     }
 
     /**
-     * There is no firewall between the two: it would refuse spellings of paths that Kubernetes serves. Here one parser reads the path,
-     * once, for both authorization and routing, so that no spelling can come between them.
+     * Omits Spring Security's firewall, which rejects paths that Kubernetes serves. The path is parsed once for both
+     * authorization and routing, so the two cannot interpret it differently.
      */
     @Bean
     HttpHandler httpHandler(SecurityWebFilterChain security, WebHandler handler) {
@@ -290,8 +290,8 @@ public class ApiServerConfiguration {
     }
 
     /**
-     * Threads of its own: an application around this server disposes of the shared ones when it stops. There is one for each processor.
-     * Reactor Netty's minimum of four costs a fifth of the throughput on two processors.
+     * Creates dedicated event loops, because an enclosing application disposes of the shared ones on shutdown. Uses one
+     * thread per processor: Reactor Netty's minimum of four costs a fifth of the throughput on two processors.
      */
     @Bean(destroyMethod = "dispose")
     LoopResources eventLoops() {
@@ -327,7 +327,7 @@ public class ApiServerConfiguration {
                 .toList();
     }
 
-    /** Clients put all their watches on one connection, and end many of them at once. */
+    /** Clients multiplex all their watches on one connection and cancel many of them at once. */
     private static void http2(Http2SettingsSpec.Builder settings) {
         settings.maxConcurrentStreams(1000).maxHeaderListSize(HEAD).maxDecodedRstFramesPerWindow(2000, 30);
     }

@@ -6,9 +6,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Renews certificates while they are served with: near their end, and soon after a wrong clock was set right. {@link Keyring#renew}
- * knows when it is time. It also starts to use keys of service account tokens that
- * somebody has put into the directory meanwhile.
+ * Renews the certificates of a running server, shortly before they expire and after a wrong clock is corrected; {@link
+ * Keyring#renew} decides when. Also loads service account signing keys that were added to the directory.
  */
 final class CertificateRenewal implements AutoCloseable {
 

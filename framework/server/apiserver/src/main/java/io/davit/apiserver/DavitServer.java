@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 
-/** A running API layer. It serves from when {@link #start} returns until it is closed. */
+/** A running API server. It serves requests from the time {@link #start} returns until it is closed. */
 public final class DavitServer implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(DavitServer.class);
@@ -38,7 +38,7 @@ public final class DavitServer implements AutoCloseable {
         this.renewal = CertificateRenewal.start(options.keyring());
     }
 
-    /** Starts on the store, the address and the keys of the options. */
+    /** Starts a server with the given options. */
     public static DavitServer start(DavitServerOptions options) {
         DavitServer server = new DavitServer(options, ServerContext.start(options));
         server.tellWhereItIs();
@@ -61,7 +61,7 @@ public final class DavitServer implements AutoCloseable {
                 .getPort();
     }
 
-    /** The address for clients on this machine. */
+    /** Returns the URL for clients on this machine. */
     public URI url() {
         return switch (options.address()) {
             case "0.0.0.0" -> url("127.0.0.1");
@@ -70,7 +70,7 @@ public final class DavitServer implements AutoCloseable {
         };
     }
 
-    /** The address for clients on all machines that reach the server. */
+    /** Returns the URL that is advertised to clients on other machines. */
     public URI advertisedUrl() {
         return options.advertised().isEmpty() ? url() : url(options.advertised());
     }
@@ -79,7 +79,10 @@ public final class DavitServer implements AutoCloseable {
         return URI.create("https://" + (host.contains(":") ? "[" + host + "]" : host) + ":" + port());
     }
 
-    /** How its administrator reaches the server from this machine, as long as her certificate is not renewed. */
+    /**
+     * Returns the administrator's kubeconfig for this machine. It holds the current certificate and does not follow
+     * renewals.
+     */
     public Kubeconfig kubeconfig() {
         return kubeconfig(url());
     }
@@ -90,10 +93,10 @@ public final class DavitServer implements AutoCloseable {
     }
 
     /**
-     * Writes the administrator's kubeconfig, and writes it again whenever certificates are renewed.
+     * Writes the administrator's kubeconfig, and rewrites it whenever certificates are renewed.
      *
-     * @param address at which its readers reach the server
-     * @throws PkiException when the file cannot be written now, or is somebody else's
+     * @param address the server URL to put in the kubeconfig
+     * @throws PkiException if the file cannot be written, or is not this server's kubeconfig
      */
     public void keepKubeconfig(Path file, URI address) {
         kubeconfig(address).writeTo(file);
@@ -117,22 +120,22 @@ public final class DavitServer implements AutoCloseable {
         return context.getBean(Registry.class);
     }
 
-    /** For the controllers in this process. An internal, like the registry. */
+    /** Returns the in-process transport for controllers. Internal API, like the registry. */
     public LocalCalls localCalls() {
         return context.getBean(LocalCalls.class);
     }
 
-    /** What tells whether the server is well, and all that runs with it. */
+    /** Returns the health checks of the server and of the components that run with it. */
     public Health health() {
         return context.getBean(Health.class);
     }
 
-    /** What the server shows at {@code /metrics}. */
+    /** Returns the metrics served at {@code /metrics}. */
     public Exposition metrics() {
         return context.getBean(Exposition.class);
     }
 
-    /** Ends open watches and the server; the store stays open. */
+    /** Closes open watches and stops the server. The store stays open. */
     @Override
     public void close() {
         renewal.close();

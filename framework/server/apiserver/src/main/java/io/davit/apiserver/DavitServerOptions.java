@@ -27,7 +27,7 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** What an API layer is started with. It never changes: each {@code with…} method returns a copy. */
+/** The options of an API server. Immutable: each {@code with…} method returns a copy. */
 public final class DavitServerOptions implements Cloneable {
 
     private final Store store;
@@ -61,13 +61,13 @@ public final class DavitServerOptions implements Cloneable {
     private List<String> disabledPlugins = List.of();
 
     /**
-     * With Events that stay for an hour, and warnings of large objects.
+     * Creates options with an Event TTL of one hour and warnings for large objects.
      *
-     * @param store where objects are kept; it stays the caller's to close
+     * @param store the object store, which the caller must close
      * @param address the address to listen on
-     * @param port 0 picks a free one
-     * @param keyring the authority, and the certificate to serve with
-     * @param tokens who may come with a bearer token
+     * @param port the port to listen on; 0 picks a free one
+     * @param keyring the CA and the serving certificate
+     * @param tokens the static bearer tokens
      */
     public DavitServerOptions(
             Store store, String address, int port, Keyring keyring, List<StaticToken> tokens, Clock clock) {
@@ -79,7 +79,7 @@ public final class DavitServerOptions implements Cloneable {
         this.clock = clock;
     }
 
-    /** On a free loopback port, without tokens. */
+    /** Creates options for a free loopback port, without static tokens. */
     public static DavitServerOptions of(Store store, Keyring keyring) {
         return new DavitServerOptions(store, "127.0.0.1", 0, keyring, List.of(), Clock.systemUTC());
     }
@@ -96,7 +96,7 @@ public final class DavitServerOptions implements Cloneable {
         return clock;
     }
 
-    /** For tests that move the time: all that the server stamps, expires and compares follows it. */
+    /** Sets the clock for all timestamps, expiry and time comparisons, for tests that advance time. */
     public DavitServerOptions withClock(Clock other) {
         return with(copy -> copy.clock = other);
     }
@@ -109,12 +109,15 @@ public final class DavitServerOptions implements Cloneable {
         return with(copy -> copy.address = other);
     }
 
-    /** The IP address at which other machines reach the server; empty when none does. */
+    /** Returns the IP address that is advertised to other machines; empty if there is none. */
     public String advertised() {
         return advertised;
     }
 
-    /** It is in the endpoints of the Service {@code kubernetes}. The keyring's certificate has to name it, too. */
+    /**
+     * Sets the address that is published in the endpoints of the {@code kubernetes} Service. The keyring's certificate
+     * must include it.
+     */
     public DavitServerOptions withAdvertised(String other) {
         return with(copy -> copy.advertised = other);
     }
@@ -135,27 +138,36 @@ public final class DavitServerOptions implements Cloneable {
         return with(copy -> copy.tokens = List.copyOf(others));
     }
 
-    /** Other ways to find out who makes a request. */
+    /** Returns the additional authenticators. */
     public List<Authenticator> authenticators() {
         return authenticators;
     }
 
-    /** They are asked after the server's own, in this order, and closed with it if they can be. */
+    /**
+     * Sets authenticators that run, in order, after the built-in ones. Those that are closeable are closed with the
+     * server.
+     */
     public DavitServerOptions withAuthenticators(List<Authenticator> others) {
         return with(copy -> copy.authenticators = List.copyOf(others));
     }
 
-    /** What clients without credentials may ask for, if RBAC allows it; the others are refused before it is asked. */
+    /**
+     * Returns the paths that anonymous clients may request, subject to RBAC. Other anonymous requests are rejected
+     * before authorization.
+     */
     public Predicate<String> anonymousPaths() {
         return anonymousPaths;
     }
 
-    /** Asked with each such request: the answer may change while the server runs. */
+    /**
+     * Sets the anonymous paths. The predicate is evaluated for each anonymous request, so its result may change at
+     * runtime.
+     */
     public DavitServerOptions withAnonymousPaths(Predicate<String> allowed) {
         return with(copy -> copy.anonymousPaths = allowed);
     }
 
-    /** What sees requests before the API does; null for nothing. */
+    /** Returns the frontend that sees requests before the API does, or null. */
     public @Nullable Frontend frontend() {
         return frontend;
     }
@@ -164,7 +176,10 @@ public final class DavitServerOptions implements Cloneable {
         return with(copy -> copy.frontend = other);
     }
 
-    /** Whether Secrets of the type {@code bootstrap.kubernetes.io/token} let in new nodes. */
+    /**
+     * Returns whether bootstrap tokens (Secrets of type {@code bootstrap.kubernetes.io/token}) authenticate joining
+     * nodes.
+     */
     public boolean bootstrapTokens() {
         return bootstrapTokens;
     }
@@ -173,7 +188,7 @@ public final class DavitServerOptions implements Cloneable {
         return with(copy -> copy.bootstrapTokens = true);
     }
 
-    /** Who may say for whom it asks; null for nobody. */
+    /** Returns the trusted authenticating proxies, or null. */
     public @Nullable TrustedProxies proxies() {
         return proxies;
     }
@@ -182,17 +197,20 @@ public final class DavitServerOptions implements Cloneable {
         return with(copy -> copy.proxies = trusted);
     }
 
-    /** What the server shows to its clients. */
+    /** Returns the serving certificate and key. */
     public Credential serving() {
         return serving == null ? keyring.servingWithAuthority() : serving;
     }
 
-    /** Shows this certificate instead of the keyring's. Nobody renews it, and the server's own kubeconfig does not trust it. */
+    /**
+     * Serves this certificate instead of the keyring's. It is not renewed, and the server's own kubeconfig does not
+     * trust it.
+     */
     public DavitServerOptions withServing(Credential other) {
         return with(copy -> copy.serving = other);
     }
 
-    /** Whose client certificates name a user, beside those of the keyring's authority. */
+    /** Returns the CAs that are trusted for client certificates in addition to the keyring's CA. */
     public List<X509Certificate> clientAuthorities() {
         return clientAuthorities;
     }
@@ -201,7 +219,7 @@ public final class DavitServerOptions implements Cloneable {
         return with(copy -> copy.clientAuthorities = List.copyOf(others));
     }
 
-    /** How long Events stay after their last write; zero keeps them for ever. */
+    /** Returns how long Events are retained after their last write; zero retains them forever. */
     public Duration eventTtl() {
         return eventTtl;
     }
@@ -213,17 +231,20 @@ public final class DavitServerOptions implements Cloneable {
         return with(copy -> copy.eventTtl = other);
     }
 
-    /** Whether pods need a service account, and get its token. */
+    /** Returns whether the ServiceAccount admission plugin is enabled. */
     public boolean serviceAccounts() {
         return serviceAccounts;
     }
 
-    /** For a server with controllers: one of them makes the account {@code default} in each namespace. */
+    /**
+     * Enables the ServiceAccount admission plugin. Requires the controller that creates the {@code default} service
+     * account in each namespace.
+     */
     public DavitServerOptions withServiceAccounts() {
         return with(copy -> copy.serviceAccounts = true);
     }
 
-    /** Whether objects over 1.5 MiB are refused, as by a cluster on etcd, rather than warned of. */
+    /** Returns whether objects over 1.5 MiB are rejected, as on etcd, instead of causing a warning. */
     public boolean asOnEtcd() {
         return asOnEtcd;
     }
@@ -232,7 +253,7 @@ public final class DavitServerOptions implements Cloneable {
         return with(copy -> copy.asOnEtcd = true);
     }
 
-    /** What is written down of requests; null for nothing. */
+    /** Returns the audit options, or null if auditing is disabled. */
     public @Nullable AuditOptions audit() {
         return audit;
     }
@@ -241,17 +262,17 @@ public final class DavitServerOptions implements Cloneable {
         return with(copy -> copy.audit = other);
     }
 
-    /** Who is told what requests took; null for nobody. */
+    /** Returns the tracing settings, or null if tracing is disabled. */
     public @Nullable TracingSettings tracing() {
         return tracing;
     }
 
-    /** Needs the library {@code io.opentelemetry:opentelemetry-exporter-otlp}. */
+    /** Enables tracing. Requires {@code io.opentelemetry:opentelemetry-exporter-otlp} on the class path. */
     public DavitServerOptions withTracing(@Nullable TracingSettings other) {
         return with(copy -> copy.tracing = other);
     }
 
-    /** How many requests are answered at a time. */
+    /** Returns the server's concurrency limit, in API Priority and Fairness seats. */
     public int seats() {
         return seats;
     }
@@ -263,7 +284,7 @@ public final class DavitServerOptions implements Cloneable {
         return with(copy -> copy.seats = other);
     }
 
-    /** How long a request may take, unless it lasts as long as its client wants. */
+    /** Returns the timeout for requests that are not long-running. */
     public Duration requestTimeout() {
         return requestTimeout;
     }
@@ -275,45 +296,49 @@ public final class DavitServerOptions implements Cloneable {
         return with(copy -> copy.requestTimeout = other);
     }
 
-    /** The file that says what is encrypted in the store, and how; null: nothing is. */
+    /** Returns the EncryptionConfiguration file, or null if encryption at rest is disabled. */
     public @Nullable Path encryption() {
         return encryption;
     }
 
-    /** @param file an EncryptionConfiguration, as kube-apiserver takes it; it is followed when it changes */
+    /**
+     * @param file an EncryptionConfiguration in kube-apiserver's format; it is reloaded when it changes
+     */
     public DavitServerOptions withEncryption(Path file) {
         return with(copy -> copy.encryption = file);
     }
 
-    /** Which authorizers are asked who may do what. */
+    /** Returns the authorizer chain. */
     public Authorization authorization() {
         return authorization;
     }
 
-    /** It is closed with the server. */
+    /** Sets the authorizer chain, which is closed with the server. */
     public DavitServerOptions withAuthorization(Authorization other) {
         return with(copy -> copy.authorization = other);
     }
 
     /**
-     * Asks another authorizer who may do what. Requests, admission, policies and reviews all ask it.
+     * Wraps or replaces the authorizer that is used for requests, admission, policies and access reviews.
      *
      * <pre>{@code
      * options.withAuthorizer(rbac -> new OfficeHours(rbac, clock))
      * }</pre>
      *
-     * @param other is given the one of {@link #authorization}, which usually decides by the stored roles and bindings, and returns the one to ask
+     * @param other receives the authorizer of {@link #authorization}, by default RBAC, and returns the one to use
      */
     public DavitServerOptions withAuthorizer(UnaryOperator<Authorizer> other) {
         return with(copy -> copy.authorizer = other);
     }
 
-    /** Lets these steps change and refuse what is written, beside the built-in ones. */
+    /** Adds admission steps that may mutate or reject writes, in addition to the built-in plugins. */
     public DavitServerOptions withAdmissionSteps(List<AdmissionStep> steps) {
         return with(copy -> copy.admissionSteps = List.copyOf(steps));
     }
 
-    /** Asks this one which images may run, where the plugin {@code ImagePolicyWebhook} is on. */
+    /**
+     * Sets the backend of the {@code ImagePolicyWebhook} admission plugin, which takes effect if the plugin is enabled.
+     */
     public DavitServerOptions withImagePolicy(ImagePolicy policy) {
         return with(copy -> copy.images = policy);
     }
@@ -322,7 +347,7 @@ public final class DavitServerOptions implements Cloneable {
         return admission;
     }
 
-    /** Sets up built-in admission plugins. What they say of images is followed, too. */
+    /** Configures the built-in admission plugins, including the image policy backend. */
     public DavitServerOptions withAdmissionSettings(AdmissionSettings settings) {
         ImageReviews.Settings asked = settings.images();
         return with(copy -> {
@@ -331,7 +356,7 @@ public final class DavitServerOptions implements Cloneable {
         });
     }
 
-    /** Turns built-in admission plugins on and off, by kube-apiserver's names. */
+    /** Enables and disables built-in admission plugins by their kube-apiserver names. */
     public DavitServerOptions withAdmissionPlugins(List<String> enabled, List<String> disabled) {
         return with(copy -> {
             copy.enabledPlugins = List.copyOf(enabled);
@@ -347,7 +372,7 @@ public final class DavitServerOptions implements Cloneable {
         return disabledPlugins;
     }
 
-    /** The application's own parts. */
+    /** Returns the application's extensions to the registry. */
     Extensions extensions() {
         return new Extensions(
                 usual -> authorizer.apply(authorization.over(usual)), admissionSteps, images, admission.plugins());

@@ -16,8 +16,8 @@ import org.springframework.core.env.AbstractEnvironment;
 import org.springframework.core.env.ConfigurableEnvironment;
 
 /**
- * The Spring context of one server. It is made without a {@code SpringApplication}: an application around the server keeps its properties and
- * listeners to itself, and looking for them would be a tenth of the start.
+ * The Spring context of one server. It is built without a {@code SpringApplication}, so that an enclosing application's
+ * properties and listeners do not apply. Discovering them would also take a tenth of the startup time.
  */
 final class ServerContext {
 
@@ -39,17 +39,17 @@ final class ServerContext {
         return context;
     }
 
-    /** As Spring Boot does for an application, unless that has been done. */
+    /** Initializes logging as Spring Boot does, unless it is already initialized. */
     private static void setUpLogging(ClassLoader classes, ConfigurableEnvironment environment) {
         LoggingSystem logging = LoggingSystem.get(classes);
         logging.beforeInitialize();
         logging.getSystemProperties(environment).apply();
         logging.initialize(new LoggingInitializationContext(environment), null, null);
-        // who calls a webhook tells of its failure, in one line
+        // the webhook's caller logs the failure in one line
         logging.setLogLevel("reactor.netty.http.client.HttpClientConnect", LogLevel.OFF);
     }
 
-    /** Spring's own empty source reads the list of all locales. */
+    /** Replaces Spring's empty message source, which loads the list of all locales. */
     private static final class NoMessages implements MessageSource {
 
         @Override

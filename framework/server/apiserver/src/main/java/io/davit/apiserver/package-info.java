@@ -1,4 +1,4 @@
-/** The front door: a running API layer. */
+/** The entry point for starting an API server. */
 @NullMarked
 package io.davit.apiserver;
 

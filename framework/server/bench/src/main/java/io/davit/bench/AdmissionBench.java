@@ -13,8 +13,9 @@ import java.util.Locale;
 import java.util.function.ToDoubleFunction;
 
 /**
- * What a webhook adds to a create, beside its own round trip. The webhook has a process of its own, so that every call has to wake another one. The three
- * measurements take short turns, because a machine's speed varies by more than their difference.
+ * Measures the latency that an admission webhook adds to a create, beyond its own round trip. The webhook runs in a
+ * separate process, so that each call includes a process wake-up. The three measurements are interleaved, because a
+ * machine's speed varies by more than their difference.
  */
 public final class AdmissionBench {
 
@@ -30,7 +31,7 @@ public final class AdmissionBench {
     /** Medians in milliseconds. */
     private record Turn(double through, double without, double trip) {}
 
-    /** The table; progress gets a line for each step. */
+    /** Runs the benchmark and returns the result table. Prints a progress line for each step. */
     public static String run(BenchOptions options, PrintStream progress) throws IOException {
         try (WorkDirectory directory = new WorkDirectory()) {
             Path authority = directory.path().resolve("webhook.crt");

@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Appending records to a preallocated file and forcing it: what durable writes cost when nobody does any work. */
+/** The baseline for durable writes: appends records to a preallocated file and calls fsync. */
 final class BareLog {
 
     private static final int SIZE = 64 << 20;
@@ -18,9 +18,9 @@ final class BareLog {
     private BareLog() {}
 
     /**
-     * Appends for a while.
+     * Appends records for the given time.
      *
-     * @param group how many records share one force: the best that so many waiting clients can be served with
+     * @param group the number of records per fsync, which is the best case for that many concurrent clients
      */
     static Measured run(Path directory, byte[] entry, int group, Duration time) {
         Path file = directory.resolve("bare.log");

@@ -18,11 +18,11 @@ import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The whole-system benchmark: starts an API server in a process of its own, puts load on it over TLS with a token, and prints its figures beside those
- * of a raw server and a bare log from the same minutes.
+ * The end-to-end benchmark. Starts an API server in a separate process, loads it over TLS with token authentication,
+ * and prints the results next to HTTP and fsync baselines from the same run.
  *
- * <p>It uses loopback only, keeps everything in one temporary directory, and ends by itself. Client and server share the machine: ratios mean more
- * than figures.
+ * <p>It uses only loopback and one temporary directory, and stops by itself. Client and server share the machine, so
+ * ratios are more meaningful than absolute figures.
  */
 public final class Bench {
 
@@ -31,7 +31,7 @@ public final class Bench {
     private static final int LISTERS = 4;
     private static final int FEW_WATCHERS = 100;
 
-    /** A million objects would keep a peer busy for an hour, half of it with removing them. */
+    /** A million objects would keep a peer busy for an hour, half of it on cleanup. */
     private static final int MOST_IN_PEER = 50_000;
 
     private static final Duration LONG_PATIENCE = Duration.ofMinutes(5);
@@ -50,11 +50,11 @@ public final class Bench {
     }
 
     /**
-     * Measures everything.
+     * Runs all measurements.
      *
-     * @param progress gets a line for each step
-     * @return the table
-     * @throws BenchException when a server does not start, or answers what it should not
+     * @param progress receives a line for each step
+     * @return the result table
+     * @throws BenchException if a server fails to start or returns an unexpected response
      */
     public static String run(BenchOptions options, PrintStream progress) {
         try (WorkDirectory directory = new WorkDirectory()) {
@@ -86,7 +86,7 @@ public final class Bench {
         return machine + kinds + Table.of(davit, beside, peer) + peerProblem;
     }
 
-    /** Otherwise the first server would share the machine with a client that is still being compiled, and the others would not. */
+    /** Warms up the client, so that its JIT compilation does not penalize only the first server. */
     private void warmUpClient(ServerProcess raw, Target target) {
         progress.println("warming up the client");
         byte[] object = Payload.configMap("object-0000000");
@@ -107,7 +107,7 @@ public final class Bench {
         }
     }
 
-    /** Where and on what, and whether something else was busy there. */
+    /** Describes the machine and its background load. */
     private static String machine() {
         OperatingSystemMXBean system = ManagementFactory.getOperatingSystemMXBean();
         int processors = system.getAvailableProcessors();
@@ -161,13 +161,13 @@ public final class Bench {
                 Target target = target(server, token)) {
             new ManyDefinitions().create(target, options.definitions());
             settle();
-            settle(); // the collector first waits to see that the work is over
+            settle(); // the garbage collector first waits for the process to be idle
             davit.put(Figure.MEMORY_DEFINITIONS, server.usage().memory() / 1e6);
             davit.put(Figure.DEFINITIONS, options.definitions());
         }
     }
 
-    /** Starts on data that is there already: the median of several. */
+    /** Measures the median startup time with existing data. */
     private void measureRestarts(String token) {
         progress.println("  starting " + (options.starts() + 1) + " times");
         double[] seconds = new double[options.starts()];
@@ -245,7 +245,7 @@ public final class Bench {
         besideItself(Figure.MEMORY_DEFINITIONS, Figure.MEMORY_IDLE);
     }
 
-    /** Davit is compared with itself. */
+    /** Uses another of Davit's figures as the baseline. */
     private void besideItself(Figure figure, Figure other) {
         davit.get(other).ifPresent(value -> beside.put(figure, value));
     }
@@ -264,7 +264,7 @@ public final class Bench {
             try {
                 suite.run();
             } catch (RuntimeException e) {
-                // what was measured before took minutes, and is not lost to a peer that gives up
+                // keep the earlier results, which took minutes, if the peer fails
                 peerProblem = "the peer was not measured to the end: " + e.getMessage() + "\n";
                 progress.println(peerProblem.strip());
             }
@@ -288,9 +288,10 @@ public final class Bench {
     }
 
     /**
-     * The server that gets the load.
+     * Starts the server under test.
      *
-     * @param alone whether without controllers, as a server of custom resources is: they would watch every object that is written
+     * @param alone whether to disable the controllers, which would watch every written object, to match a CRD-only
+     *     server
      */
     private ServerProcess startMeasured(boolean alone) {
         List<String> command = new ArrayList<>(options.server());
@@ -330,7 +331,7 @@ public final class Bench {
         figures.put(figure, (System.nanoTime() - server.startedAt()) / 1e9);
     }
 
-    /** The certificate that a kubeconfig embeds. */
+    /** Returns the CA certificate in a kubeconfig. */
     private static @Nullable String authority(Path kubeconfig) {
         String key = "certificate-authority-data:";
         return read(kubeconfig)
@@ -347,7 +348,10 @@ public final class Bench {
         figures.get(from).ifPresent(value -> figures.put(to, value));
     }
 
-    /** Lets a new server finish what it does on its own, and give back its garbage; memory is what remains. A short run does not wait for all of that. */
+    /**
+     * Waits for a new server to finish its background work and release memory, before memory is measured. A short run
+     * does not wait as long.
+     */
     private void settle() {
         try {
             Thread.sleep(options.slice().multipliedBy(2));

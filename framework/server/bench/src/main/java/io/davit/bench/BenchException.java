@@ -1,6 +1,6 @@
 package io.davit.bench;
 
-/** A measurement cannot be made. The message says why, in one line. */
+/** Thrown when a measurement fails, with a one-line reason. */
 public final class BenchException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

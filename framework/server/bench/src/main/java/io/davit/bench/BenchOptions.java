@@ -6,16 +6,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What to measure.
+ * The benchmark options.
  *
  * @param server the command that starts an API server, to which {@code --data}, {@code --port} and so on are added
  * @param rawServer the command that runs {@link RawServer}
- * @param objects objects of 1.5 KB to fill the server with before lists
- * @param watchers connections that watch
- * @param definitions large CustomResourceDefinitions to measure memory with
+ * @param objects the number of 1.5 KB objects to create before measuring lists
+ * @param watchers the number of watch connections
+ * @param definitions the number of large CRDs for the memory measurement
  * @param slice time per measurement
- * @param starts how often to start the server
- * @param store flags that put the measured server on another store than its own; the measured data are left there
+ * @param starts the number of server starts to measure
+ * @param store flags that select an external store for the server; the benchmark's data is left there
  * @param peer another API server to put under the same load
  */
 public record BenchOptions(
@@ -38,7 +38,7 @@ public record BenchOptions(
     /**
      * An API server that is already running.
      *
-     * @param processes its processes where they run on this machine, for CPU time and memory
+     * @param processes its process IDs on this machine, if any, for measuring CPU time and memory
      */
     public record Peer(URI address, Login login, List<Long> processes) {
 

@@ -5,14 +5,14 @@ import java.time.Duration;
 import java.util.Locale;
 import reactor.util.retry.Retry;
 
-/** CustomResourceDefinitions of namespaced kinds with the one version {@code v1}. */
+/** Creates namespaced CRDs with the single version {@code v1}. */
 final class Definitions {
 
     static final String COLLECTION = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
 
     private Definitions() {}
 
-    /** Defines the kind, and waits until it is served. */
+    /** Creates a CRD and waits until it is served. */
     static void create(Target target, String group, String kind, String schema) {
         String definition = """
                 {"apiVersion":"apiextensions.k8s.io/v1","kind":"CustomResourceDefinition","metadata":{"name":"%1$s.%2$s"},\
@@ -28,7 +28,7 @@ final class Definitions {
         return COLLECTION + "/" + plural(kind) + "." + group;
     }
 
-    /** Where the objects of the kind are. */
+    /** Returns the collection path of a kind. */
     static String collection(String group, String kind, String namespace) {
         return "/apis/" + group + "/v1/namespaces/" + namespace + "/" + plural(kind);
     }

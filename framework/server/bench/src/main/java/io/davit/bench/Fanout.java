@@ -20,23 +20,26 @@ import reactor.core.publisher.Mono;
 import reactor.netty.http.client.HttpClient;
 import reactor.netty.resources.ConnectionProvider;
 
-/** Many connections that watch while one client writes at a steady pace: when does the last of them know? */
+/**
+ * Measures watch fan-out: one client writes at a steady rate, and the latency is the time until the last watcher
+ * receives the event.
+ */
 final class Fanout {
 
     private static final int EVENTS_PER_SECOND = 20;
     private static final byte NEWLINE = '\n';
 
-    /** So many shake hands at a time: thousands at once would wait longer for each other than any of them has patience. */
+    /** The number of concurrent TLS handshakes. Thousands at once would time out. */
     private static final int STEP = 50;
 
     private Fanout() {}
 
     /**
-     * What came of it.
+     * The result of a run.
      *
-     * @param perEvent one entry per event: from sending the write until the last watcher had it
-     * @param expected deliveries that should have been
-     * @param delivered deliveries that were
+     * @param perEvent the latency of each event, from sending the write until the last watcher received it
+     * @param expected the expected number of deliveries
+     * @param delivered the actual number of deliveries
      * @param connectionBytes server memory per connection
      */
     record Result(Measured perEvent, long expected, long delivered, long connectionBytes) {
@@ -49,8 +52,8 @@ final class Fanout {
     /**
      * Runs once.
      *
-     * @param watchPath a stream with an event per line
-     * @param write the write with this number, which makes one event
+     * @param watchPath a stream with one event per line
+     * @param write performs the numbered write, which causes one event
      */
     static Result run(Target target, String watchPath, int watchers, Duration time, IntFunction<Mono<Void>> write) {
         int events = (int) Math.max(1, time.toMillis() * EVENTS_PER_SECOND / 1000);
@@ -118,7 +121,7 @@ final class Fanout {
         }
     }
 
-    /** Sleeps until the moment of the next write; the pace of the load, not a wait for something to happen. */
+    /** Sleeps until the next write is due, to pace the load. */
     private static void pause(long until) {
         long left = until - System.nanoTime();
         if (left > 0) {
@@ -126,7 +129,7 @@ final class Fanout {
         }
     }
 
-    /** When each event was sent, and when it came. */
+    /** The send and arrival times of each event. */
     private static final class Arrivals {
 
         private final int watchers;
@@ -170,7 +173,7 @@ final class Fanout {
             opened.release(watchers);
         }
 
-        /** Waits until so many are open; those after them have not begun. */
+        /** Waits until the given number of watches are open. Later ones have not been started yet. */
         void awaitOpen(int count) {
             boolean all;
             try {
@@ -190,7 +193,7 @@ final class Fanout {
             opened.release(count);
         }
 
-        /** All events, or as many as came in time: what is missing then shows in the count. */
+        /** Waits for all events or a timeout. Missing events show up in the delivery count. */
         void awaitAll() {
             await(missing);
         }

@@ -1,6 +1,6 @@
 package io.davit.bench;
 
-/** A fan-out's result as figures. */
+/** Converts a fan-out result to figures. */
 final class Fanouts {
 
     private Fanouts() {}

@@ -1,6 +1,6 @@
 package io.davit.bench;
 
-/** Everything that is measured, in the order of the table. */
+/** The measured figures, in table order. */
 enum Figure {
     READY_NEW("ready, on new data", "s", "raw server"),
     READY("ready, on its own data again", "s", "raw server"),
@@ -69,7 +69,7 @@ enum Figure {
         return unit;
     }
 
-    /** What stands beside it, from the same run. */
+    /** Returns the name of the figure's baseline from the same run. */
     String beside() {
         return beside;
     }

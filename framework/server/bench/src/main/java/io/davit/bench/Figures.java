@@ -4,12 +4,12 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.OptionalDouble;
 
-/** What was measured of one server. */
+/** The measured figures of one server. */
 final class Figures {
 
     private final Map<Figure, Double> values = new EnumMap<>(Figure.class);
 
-    /** Keeps a value; one that is not finite was not measured. */
+    /** Stores a value. A non-finite value means that it was not measured. */
     void put(Figure figure, double value) {
         if (Double.isFinite(value)) {
             values.put(figure, value);

@@ -5,7 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
-/** The live heap of another JVM on this machine, by the JDK's own {@code jcmd}. */
+/** Measures the live heap of another local JVM with {@code jcmd}. */
 final class Heap {
 
     private static final String USED = "used ";
@@ -22,7 +22,7 @@ final class Heap {
                 .sum();
     }
 
-    /** The number in {@code used 123K}, 0 for other lines. */
+    /** Parses the size in {@code used 123K}. Returns 0 for other lines. */
     static long used(String line) {
         int start = line.indexOf(USED);
         if (start < 0) {

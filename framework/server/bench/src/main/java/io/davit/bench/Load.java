@@ -12,15 +12,15 @@ import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** Clients that each ask again as soon as they are answered, for a while. */
+/** A closed-loop load generator: each client sends its next request as soon as it gets a response. */
 final class Load {
 
     private Load() {}
 
     /**
-     * Runs the clients until the time is over; the first failure ends them all.
+     * Runs the clients for the given time. The first failure stops them all.
      *
-     * @param request one request of the client with this number, which completes when it is answered
+     * @param request sends one request for the numbered client, and completes on the response
      */
     static Measured run(Usage usage, int clients, Duration time, IntFunction<Mono<?>> request) {
         ConcurrentLinkedQueue<List<Long>> latencies = new ConcurrentLinkedQueue<>();

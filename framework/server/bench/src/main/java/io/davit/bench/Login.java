@@ -4,10 +4,10 @@ import io.davit.pki.Credential;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a client signs in at a server, and checks that server.
+ * The client's credentials and trusted CAs.
  *
  * @param token a bearer token; empty for none
- * @param certificate the client's; null for none
+ * @param certificate the client certificate; null for none
  * @param authority the PEM certificates to trust; null trusts any server
  */
 public record Login(

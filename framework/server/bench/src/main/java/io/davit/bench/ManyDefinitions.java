@@ -5,7 +5,10 @@ import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Definitions as large as those of well-known operators: 500 described fields and 10 rules, 130 KB each. Each kind is used once. */
+/**
+ * Creates CRDs as large as those of well-known operators: 500 documented fields and 10 CEL rules, 130 KB each. Each
+ * kind is used once.
+ */
 final class ManyDefinitions {
 
     private static final int KINDS_PER_GROUP = 10;

@@ -4,12 +4,12 @@ import java.time.Duration;
 import java.util.Arrays;
 
 /**
- * What one load on one server came to.
+ * The result of one load run against one server.
  *
- * @param count requests answered as expected
- * @param time from the first to the last
- * @param cpu what the server's processes used of it
- * @param nanos how long each request took, ascending
+ * @param count the number of successful requests
+ * @param time the elapsed time
+ * @param cpu the CPU time of the server's processes
+ * @param nanos the request latencies, ascending
  */
 record Measured(long count, Duration time, Duration cpu, long[] nanos) {
 
@@ -22,12 +22,12 @@ record Measured(long count, Duration time, Duration cpu, long[] nanos) {
         return count / seconds(time);
     }
 
-    /** 0 where the CPU time is unknown. */
+    /** Returns the requests per second of CPU time, or 0 if the CPU time is unknown. */
     double perCpuSecond() {
         return cpu.isZero() ? 0 : count / seconds(cpu);
     }
 
-    /** Milliseconds that the given share of requests did not exceed. */
+    /** Returns a latency percentile in milliseconds. */
     double percentile(double share) {
         if (nanos.length == 0) {
             return 0;

@@ -2,7 +2,7 @@ package io.davit.bench;
 
 import java.nio.charset.StandardCharsets;
 
-/** Reads a text out of the metadata of an answer without parsing it: the client shares its processors with the server. */
+/** Extracts metadata strings from a response without parsing it, because the client shares its CPUs with the server. */
 final class Metadata {
 
     private static final String METADATA = "\"metadata\":{";
@@ -23,7 +23,7 @@ final class Metadata {
         return value(new String(object, StandardCharsets.ISO_8859_1), "resourceVersion");
     }
 
-    /** kube-apiserver sorts the fields of custom resources' lists, so that their metadata come after the items. */
+    /** kube-apiserver sorts the fields of custom resource lists, so their metadata follows the items. */
     private static String ofList(byte[] list) {
         int length = Math.min(list.length, REACH);
         String head = new String(list, 0, length, StandardCharsets.ISO_8859_1);

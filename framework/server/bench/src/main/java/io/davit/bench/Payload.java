@@ -25,9 +25,9 @@ final class Payload {
     }
 
     /**
-     * One that differs with each edition.
+     * Returns a ConfigMap whose content differs for each edition.
      *
-     * @param resourceVersion that of the object which it replaces; empty for any
+     * @param resourceVersion the version of the object to replace; empty for an unconditional write
      */
     static byte[] configMap(String name, int edition, String resourceVersion) {
         String version = resourceVersion.isEmpty() ? "" : "\"resourceVersion\":\"" + resourceVersion + "\",";

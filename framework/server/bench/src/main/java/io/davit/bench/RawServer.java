@@ -30,14 +30,14 @@ import reactor.netty.http.server.HttpServerRequest;
 import reactor.netty.http.server.HttpServerResponse;
 
 /**
- * The same bytes by Reactor Netty alone: what HTTP and TLS cost when nobody does any work.
+ * The HTTP and TLS baseline: a plain Reactor Netty server that sends the same bytes without doing any work.
  *
- * <p>A GET of {@code /bytes/N} answers with N bytes, a POST with what was sent, and each POST to {@code /events} goes to everybody who
- * reads {@code /watch}. {@code /review} is an admission webhook. It wants a bearer token but does not look at it.
+ * <p>{@code GET /bytes/N} returns N bytes, a POST echoes its body, and a POST to {@code /events} is broadcast to all
+ * readers of {@code /watch}. {@code /review} is an admission webhook. A bearer token is required but not verified.
  */
 public final class RawServer {
 
-    /** What is longer is sent in pieces. */
+    /** Longer responses are sent in chunks. */
     private static final int PIECE = 256 * 1024;
 
     private static final byte[] FULL_PIECE = text(PIECE);
@@ -47,7 +47,7 @@ public final class RawServer {
 
     RawServer() {}
 
-    /** Serves until its standard input ends. The first argument names the file that gets the certificate to trust. */
+    /** Serves until standard input is closed. Writes the certificate to trust to the file in the first argument. */
     public static void main(String... arguments) throws IOException {
         Keyring keyring = Keyring.inMemory(HostNames.of(List.of("localhost", "127.0.0.1")), Clock.systemUTC());
         Files.writeString(

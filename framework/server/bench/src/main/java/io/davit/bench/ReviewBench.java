@@ -11,7 +11,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.ToDoubleFunction;
 
-/** How fast webhooks answer reviews, beside one that allows everything without a look at it. All and their clients share this process. */
+/**
+ * Measures admission webhooks against a baseline that allows everything without parsing. The webhooks and their clients
+ * share this process.
+ */
 public final class ReviewBench {
 
     private static final String RAW = "raw server";
@@ -24,11 +27,11 @@ public final class ReviewBench {
     private ReviewBench() {}
 
     /**
-     * The table.
+     * Runs the benchmark and returns the result table.
      *
-     * @param webhooks where each is asked, by its title; all at one server
-     * @param review what they are asked, with its {@code uid} among the first words
-     * @param turn how long each is asked before the next one is
+     * @param webhooks the webhook URLs by title, all on one server
+     * @param review the AdmissionReview to send, with its {@code uid} near the start
+     * @param turn how long each webhook is loaded per round
      */
     public static String run(Map<String, URI> webhooks, byte[] review, Duration turn, PrintStream progress) {
         Map<String, List<Measured>> turns = new LinkedHashMap<>();

@@ -12,7 +12,7 @@ import reactor.netty.http.server.HttpServer;
 import reactor.netty.http.server.HttpServerRequest;
 import reactor.netty.http.server.HttpServerResponse;
 
-/** An admission webhook that allows everything at once. What is posted to {@code /echo} it answers in the same way, with a 201. */
+/** An admission webhook that immediately allows everything. {@code /echo} responds in the same way, with status 201. */
 final class ReviewServer implements AutoCloseable {
 
     private static final String UID = "\"uid\":\"";

@@ -11,8 +11,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * What rules in CEL cost: creates of two custom kinds that differ in nothing but ten rules. They take turns, because a machine's speed
- * varies all the time, and the medians count.
+ * Measures the cost of CEL validation by creating objects of two kinds that differ only in ten rules. The runs are
+ * interleaved and medians are reported, because a machine's speed varies.
  */
 final class RuledLoad {
 
@@ -32,7 +32,7 @@ final class RuledLoad {
         this.group = samples.group();
     }
 
-    /** Puts both rates among the figures. */
+    /** Measures both rates and adds them to the figures. */
     void run(Figures figures, int clients, Duration slice) {
         define("Plain", 0);
         define("Ruled", RULES);
@@ -49,7 +49,7 @@ final class RuledLoad {
         figures.put(Figure.CREATE_RULED, median(ruled));
     }
 
-    /** Where the objects are. */
+    /** Returns the collection paths. */
     Stream<String> collections() {
         return KINDS.stream().map(this::objects);
     }
@@ -85,7 +85,7 @@ final class RuledLoad {
                 "text":{"type":"string","maxLength":2000}}}}}""".formatted(rules == 0 ? "" : validations));
     }
 
-    /** Rules as people write them, in turn. */
+    /** Returns a typical rule, cycling through several patterns. */
     private static String rule(int number) {
         List<String> rules = List.of(
                 "self.replicas >= 0 && self.replicas < 1000",

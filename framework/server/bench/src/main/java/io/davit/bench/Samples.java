@@ -4,9 +4,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
- * The objects of one run: ConfigMaps, or custom resources of the same size for servers that have no other kinds.
+ * The objects of one run: ConfigMaps, or custom resources of the same size for CRD-only servers.
  *
- * @param run a name that no other run has
+ * @param run a unique name for the run
  * @param custom whether they are custom resources
  */
 record Samples(String run, boolean custom) {
@@ -19,7 +19,7 @@ record Samples(String run, boolean custom) {
         return new Samples("bench-" + Long.toString(System.currentTimeMillis(), 36), custom);
     }
 
-    /** A server of custom resources alone can't make namespaces, so they go where every cluster has one. */
+    /** A CRD-only server cannot create namespaces, so custom resources use one that every cluster has. */
     String namespace() {
         return custom ? "default" : run;
     }
@@ -29,7 +29,7 @@ record Samples(String run, boolean custom) {
         return run + ".davit.io";
     }
 
-    /** Makes namespaces or definitions. */
+    /** Creates the namespaces or CRDs. */
     void prepare(Target target) {
         if (custom) {
             Definitions.create(target, group(), "Sample", SCHEMA);
@@ -40,7 +40,7 @@ record Samples(String run, boolean custom) {
         }
     }
 
-    /** The paths of what {@link #prepare} makes. */
+    /** Returns the paths of the objects that {@link #prepare} creates. */
     List<String> prepared() {
         return custom
                 ? List.of(Definitions.path(group(), "Sample"), Definitions.path(group(), "Signal"))
@@ -63,7 +63,9 @@ record Samples(String run, boolean custom) {
         return typed(Payload.configMap(name), "Sample");
     }
 
-    /** @param resourceVersion that of the object which it replaces; empty for any */
+    /**
+     * @param resourceVersion the version of the object to replace; empty for an unconditional write
+     */
     byte[] object(String name, int edition, String resourceVersion) {
         return typed(Payload.configMap(name, edition, resourceVersion), "Sample");
     }

@@ -11,7 +11,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** An API server in memory, with its administrator and a user who may read ConfigMaps and nothing else. */
+/** An in-memory API server with an administrator and a user who may only read ConfigMaps. */
 final class SecuredServer implements AutoCloseable {
 
     private static final int CONNECTIONS = 16;
@@ -26,16 +26,16 @@ final class SecuredServer implements AutoCloseable {
 
     private SecuredServer(ServerProcess process) {
         this.process = process;
-        // it is our own, on this machine: whose certificate it has makes no difference
+        // a local server that the benchmark started, so its certificate is not verified
         this.administrator = new Target(process.address(), "admin", null, CONNECTIONS, process.usage());
         this.reader = new Target(process.address(), "reader", null, CONNECTIONS, process.usage());
     }
 
     /**
-     * Starts it.
+     * Starts the server.
      *
-     * @param name of its files
-     * @param bindings how many role bindings there are, the reader's among them
+     * @param name the base name of its files
+     * @param bindings the number of role bindings, including the reader's
      */
     static SecuredServer start(
             BenchOptions options, Path directory, String name, int bindings, List<String> arguments) {
@@ -72,12 +72,12 @@ final class SecuredServer implements AutoCloseable {
                 "subjects":[{"apiGroup":"rbac.authorization.k8s.io","kind":"User","name":"%s"}]}""".formatted(number, number == 0 ? "reader" : "user-" + number);
     }
 
-    /** Creates something. */
+    /** Creates an object. */
     Mono<Void> send(String path, String object) {
         return administrator.create(path, object.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** The reader's GETs by as many clients as there are. */
+    /** Measures concurrent GETs as the reader. */
     Measured reads(BenchOptions options) {
         return Load.run(
                 process.usage(),
@@ -86,7 +86,7 @@ final class SecuredServer implements AutoCloseable {
                 client -> reader.get(NAMESPACE + "default" + MAPS + "/one"));
     }
 
-    /** The administrator's creates. */
+    /** Measures creates as the administrator. */
     Measured creates(Duration time, String namespace, int clients) {
         return Load.run(
                 process.usage(),
@@ -96,7 +96,7 @@ final class SecuredServer implements AutoCloseable {
                         NAMESPACE + namespace + MAPS, Payload.configMap("made-" + made.getAndIncrement()))));
     }
 
-    /** How long each load lasts. */
+    /** Returns the duration of each round. */
     static Duration turn(BenchOptions options) {
         return options.slice().dividedBy(10);
     }

@@ -12,16 +12,16 @@ import java.util.Locale;
 import java.util.function.DoubleSupplier;
 
 /**
- * What security costs: an API server beside one without it. The two take turns, because a machine's speed varies all the time, and the medians
- * count.
+ * Measures the cost of security features by comparing API servers with and without them. The runs are interleaved and
+ * medians are reported, because a machine's speed varies.
  */
 public final class SecurityBench {
 
     private static final int TURNS = 7;
 
     /**
-     * Turns that do not count. A server that has just started is slow, encryption above all, until the JVM has compiled its code; the server beside it
-     * may have run for minutes.
+     * The number of warm-up rounds. A new server is slow until JIT compilation is done, especially with encryption,
+     * while the other server may have run for minutes.
      */
     private static final int FIRST_TURNS = 20;
 
@@ -40,7 +40,7 @@ public final class SecurityBench {
         this.directory = directory;
     }
 
-    /** The table; progress gets a line for each step. */
+    /** Runs the benchmark and returns the result table. Prints a progress line for each step. */
     public static String run(BenchOptions options, PrintStream progress) throws IOException {
         try (WorkDirectory directory = new WorkDirectory()) {
             return new SecurityBench(options, progress, directory.path()).run();
@@ -78,7 +78,7 @@ public final class SecurityBench {
         return server.creates(SecuredServer.turn(options), "default", CLIENTS).perCpuSecond();
     }
 
-    /** Both per second of the server's CPU time, and the first as a part of the second. */
+    /** Reports both rates per second of server CPU time, and their ratio. */
     private void compare(String title, String beside, DoubleSupplier with, DoubleSupplier without) {
         double[][] rates = turns(List.of(with, without));
         table.append(String.format(
@@ -91,7 +91,7 @@ public final class SecurityBench {
                 median(rates[0]) / median(rates[1])));
     }
 
-    /** What each has measured in its turns. */
+    /** Runs the measurements in interleaved rounds and returns their results. */
     private static double[][] turns(List<DoubleSupplier> measured) {
         double[][] results = new double[measured.size()][TURNS];
         for (int turn = -FIRST_TURNS; turn < TURNS; turn++) {

@@ -14,7 +14,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** A server in a process of its own, which prints {@code ready at <address>} when it is. */
+/** A server in a separate process, which prints {@code ready at <address>} once it is ready. */
 public final class ServerProcess implements AutoCloseable {
 
     private static final String READY = "ready at ";
@@ -33,7 +33,7 @@ public final class ServerProcess implements AutoCloseable {
     /**
      * Starts the command and waits until it is ready.
      *
-     * @param errors the file that gets what it says on stderr
+     * @param errors the file that receives its standard error
      */
     public static ServerProcess start(List<String> command, Path errors) {
         long startedAt = System.nanoTime();
@@ -56,7 +56,7 @@ public final class ServerProcess implements AutoCloseable {
         return address;
     }
 
-    /** When the process was started, as {@link System#nanoTime()} tells it. */
+    /** Returns the {@link System#nanoTime()} at which the process was started. */
     long startedAt() {
         return startedAt;
     }
@@ -65,12 +65,12 @@ public final class ServerProcess implements AutoCloseable {
         return process.pid();
     }
 
-    /** The processor time that it has used; zero where that is unknown. */
+    /** Returns the CPU time used, or zero if it is unknown. */
     public Duration cpu() {
         return usage().cpu();
     }
 
-    /** Bytes in use after a full collection, which this asks for. */
+    /** Triggers a full GC and returns the live heap in bytes. */
     public long liveHeap() {
         return Heap.live(pid());
     }
@@ -79,7 +79,7 @@ public final class ServerProcess implements AutoCloseable {
         return new Usage(List.of(process.pid()));
     }
 
-    /** Asks it to end, and waits until it has. */
+    /** Stops the process and waits for it to exit. */
     @Override
     public void close() {
         process.destroy();

@@ -2,14 +2,14 @@ package io.davit.bench;
 
 import java.util.stream.Stream;
 
-/** How long a JVM's collector has stopped it, from its {@code -Xlog:gc}. */
+/** Reads GC pause times from a JVM's {@code -Xlog:gc} output. */
 final class Stops {
 
     private static final String UNIT = "ms";
 
     private Stops() {}
 
-    /** In milliseconds. Full collections that the benchmark itself has asked for don't count. */
+    /** Returns the longest pause in milliseconds, excluding full GCs that the benchmark triggered. */
     static double longest(Stream<String> log) {
         return log.filter(line -> line.contains(" Pause ") && line.endsWith(UNIT))
                 .filter(line -> !line.contains("Diagnostic Command"))

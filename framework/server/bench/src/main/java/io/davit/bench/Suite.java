@@ -50,8 +50,8 @@ final class Suite {
     private final RuledLoad ruled;
 
     /**
-     * @param objects how many to fill the server with before lists
-     * @param liveHeap bytes that the server's objects take, 0 where nobody can tell
+     * @param objects the number of objects to create before measuring lists
+     * @param liveHeap supplies the server's live heap in bytes, or 0 if it is unknown
      */
     Suite(
             Target target,
@@ -86,25 +86,29 @@ final class Suite {
         return figures;
     }
 
-    /** What has been measured so far. */
+    /** Returns the figures measured so far. */
     Figures figures() {
         return figures;
     }
 
-    /** What a GET and a create cost before the server was filled. Empty if it had half of its objects by then. */
+    /**
+     * Returns the GET and create figures from before the server was filled; empty if it already had half of its objects
+     * then.
+     */
     Figures beforeFill() {
         return beforeFill;
     }
 
-    /** Objects in the list of everything. */
+    /** Returns the number of objects in the full list. */
     int objects() {
         return made.get();
     }
 
     /**
-     * Removes what it made. A collection may be too large for one request: it is asked to go until it has gone.
+     * Deletes all created objects. A collection may be too large for one request, so its deletion is repeated until it
+     * is gone.
      *
-     * @return what is left after all patience; empty when nothing is
+     * @return the objects that remain after the timeout; empty if there are none
      */
     String removeAll() {
         Instant end = Instant.now().plus(LONG_PATIENCE);
@@ -167,7 +171,7 @@ final class Suite {
                         .perSecond());
     }
 
-    /** Each client changes an object of its own again and again, in one way and then in the other. */
+    /** Measures both kinds of update, with each client repeatedly changing its own object. */
     private void changes() {
         for (int client = 0; client < CLIENTS; client++) {
             target.create(collection, samples.object("updated-" + client)).block(Target.PATIENCE);
@@ -209,7 +213,7 @@ final class Suite {
         if (objects > 2 * made.get()) {
             putCosts(beforeFill, made.get(), getAmongAll(), createForASlice());
         }
-        // a quick server has most of them by now, and a short fill would measure little but its beginning
+        // a fast server already has most objects, and a short fill would mostly measure warm-up
         int missing = Math.max(Math.max(FILL_AT_LEAST, objects / 2), objects - made.get());
         say("create, 64 clients, until there are " + (made.get() + missing) + " objects");
         long heapBefore = liveHeap.getAsLong();
@@ -266,7 +270,7 @@ final class Suite {
         }
     }
 
-    /** Lists of everything in another encoding, while another client reads single objects. */
+    /** Measures full lists in another encoding, while another client gets single objects. */
     private void listAs(String mediaType, Figure time, Figure longestWait) {
         say("LIST as " + mediaType);
         AtomicLong longest = new AtomicLong();
@@ -286,7 +290,7 @@ final class Suite {
         figures.put(longestWait, longest.get() / 1e6);
     }
 
-    /** Milliseconds of the quickest of a few tries. */
+    /** Returns the best time of a few attempts, in milliseconds. */
     private static double quickest(Mono<Long> list) {
         long best = Long.MAX_VALUE;
         for (int i = 0; i < FULL_LISTS; i++) {
@@ -307,7 +311,7 @@ final class Suite {
         Fanouts.put(figures, watch(options.watchers(), options.slice()));
     }
 
-    /** A small fan-out on an object that changes, for its CPU alone. */
+    /** Measures only the CPU cost of a small fan-out on a changing object. */
     private void watch(Figure cpuPerDelivery) {
         watch(FEW_WATCHERS, options.slice().dividedBy(4));
         putKnown(
@@ -315,7 +319,7 @@ final class Suite {
                 watch(FEW_WATCHERS, options.slice().dividedBy(2)).cpuMicrosPerDelivery());
     }
 
-    /** Watches what comes from now on, as a client does that has listed. */
+    /** Watches from the current resourceVersion, like a client after a list. */
     private Fanout.Result watch(int watchers, Duration time) {
         byte[] list = target.get(watched + "?limit=1").block(Target.PATIENCE);
         String version = list == null ? "" : Metadata.versionOfList(list);

@@ -4,7 +4,7 @@ import java.util.Locale;
 import java.util.OptionalDouble;
 import org.jspecify.annotations.Nullable;
 
-/** The figures as text: Davit's, those beside it with the ratio, and a peer's with the ratio. */
+/** Formats the results: Davit's figures, and those of the baseline and the peer with their ratios. */
 final class Table {
 
     private Table() {}
@@ -33,7 +33,7 @@ final class Table {
         return text.toString();
     }
 
-    /** Three digits that matter, as a reader wants them. */
+    /** Formats a number with three significant digits. */
     static String number(OptionalDouble value) {
         if (value.isEmpty()) {
             return "";

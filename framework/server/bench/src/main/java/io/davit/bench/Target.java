@@ -25,7 +25,7 @@ import reactor.netty.http.HttpProtocol;
 import reactor.netty.http.client.HttpClient;
 import reactor.netty.resources.ConnectionProvider;
 
-/** A server under load: its address, who we are to it, and what its processes use. */
+/** A server under load: its address, the client's credentials and its resource usage. */
 final class Target implements AutoCloseable {
 
     static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -49,7 +49,9 @@ final class Target implements AutoCloseable {
         this(address, new Login(token, null, authority), clients, usage);
     }
 
-    /** @param clients connections at most */
+    /**
+     * @param clients the maximum number of connections
+     */
     Target(URI address, Login login, int clients, Usage usage) {
         this.address = address;
         this.token = login.token();
@@ -71,7 +73,7 @@ final class Target implements AutoCloseable {
                 .build();
     }
 
-    /** A client that is this target's, on other connections. */
+    /** Returns a client for this server that uses another connection pool. */
     HttpClient client(ConnectionProvider provider) {
         return HttpClient.create(provider)
                 .baseUrl(address.toString())
@@ -89,12 +91,12 @@ final class Target implements AutoCloseable {
         return usage;
     }
 
-    /** The whole body of a 200, as bytes. */
+    /** Sends a GET, expects 200 and returns the body. */
     Mono<byte[]> get(String path) {
         return get(client, path);
     }
 
-    /** The same on the one HTTP/2 connection, which all clients share. */
+    /** Like {@link #get}, over a single HTTP/2 connection that all clients share. */
     Mono<byte[]> getOverHttp2(String path) {
         return get(http2, path);
     }
@@ -106,7 +108,7 @@ final class Target implements AutoCloseable {
                         .then(body.asByteArray().defaultIfEmpty(new byte[0])));
     }
 
-    /** A 200 whose body is read and counted, not kept. */
+    /** Sends a GET, expects 200 and returns the length of the discarded body. */
     Mono<Long> read(String path) {
         return read(client, path);
     }
@@ -115,7 +117,7 @@ final class Target implements AutoCloseable {
         return read(client.headers(headers -> headers.set(HttpHeaderNames.ACCEPT, mediaType)), path);
     }
 
-    /** Whether there is anything at the path. */
+    /** Returns whether the path exists. */
     boolean serves(String path) {
         Integer code = client.get()
                 .uri(path)
@@ -140,12 +142,12 @@ final class Target implements AutoCloseable {
         return send(client, HttpMethod.POST, path, object, List.of(201));
     }
 
-    /** A question to a webhook, which it answers with a 200 whatever it thinks of it. */
+    /** Sends an AdmissionReview and expects 200, regardless of the decision. */
     Mono<Void> review(String path, byte[] review) {
         return send(client, HttpMethod.POST, path, review, List.of(200));
     }
 
-    /** A PUT of an object that is there; answers with the object as stored. */
+    /** Replaces an existing object and returns the result. */
     Mono<byte[]> update(String path, byte[] object) {
         return client.put()
                 .uri(path)
@@ -154,7 +156,7 @@ final class Target implements AutoCloseable {
                         expect(response.status().code(), 200, path).then(body.asByteArray()));
     }
 
-    /** A server-side apply of an object that may be there. */
+    /** Sends a server-side apply, which creates or updates the object. */
     Mono<Void> apply(String path, byte[] object) {
         HttpClient yaml =
                 client.headers(headers -> headers.set(HttpHeaderNames.CONTENT_TYPE, "application/apply-patch+yaml"));
@@ -174,7 +176,7 @@ final class Target implements AutoCloseable {
                                                 unexpected(response.status().code(), path, text))));
     }
 
-    /** How it was answered; what was deleted is not looked at. */
+    /** Sends a DELETE and returns the status code, ignoring the body. */
     Mono<Integer> delete(String path) {
         return client.request(HttpMethod.DELETE)
                 .uri(path)

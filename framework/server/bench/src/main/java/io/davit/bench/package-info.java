@@ -1,4 +1,4 @@
-/** Load on a whole API server over HTTP, each measurement beside the fastest thing that could be in its place. */
+/** Benchmarks of a complete API server over HTTP, each compared with a best-case baseline. */
 @NullMarked
 package io.davit.bench;
 

@@ -46,16 +46,17 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Everything that admission asks, in kube-apiserver's order: first each may change the object, then, after validation, each may refuse it.
- * Another step is another line in {@link #builtIn}. What judges the outcome of all others comes last.
+ * Builds the admission chain in kube-apiserver's order. Mutating admission runs first, and validating admission after
+ * object validation. To add a plugin, add a line to {@link #builtIn}. Plugins that check the result of all others come
+ * last.
  */
 final class AdmissionPlugins {
 
     private AdmissionPlugins() {}
 
     /**
-     * @param own the application's own parts
-     * @param quotas how the use of quotas gets written
+     * @param own the application's extensions
+     * @param quotas writes quota usage
      */
     static AdmissionChain all(
             Catalog catalog,

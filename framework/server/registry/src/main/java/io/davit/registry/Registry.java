@@ -35,8 +35,8 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 
 /**
- * The generic resource store over one storage engine: the catalog of what is served, and the verbs that write. Reads go to the caches of
- * the stored resources.
+ * The generic registry on top of a storage engine: the catalog of served resources and the write verbs. Reads are
+ * served from each resource's watch cache.
  */
 public final class Registry implements AutoCloseable {
 
@@ -63,13 +63,13 @@ public final class Registry implements AutoCloseable {
         this.store = store;
         this.clock = clock;
 
-        // what is served, and who may do what
+        // served resources and authorization
         BuiltInResources.register(
                 BuiltInKinds.load(), Map.of(DEFINITIONS, new DefinitionStrategy(clock)), store, catalog);
         this.roles = new StoredRoles(catalog);
         this.authorizer = extensions.authorizer().apply(new NodeAuthorizer(catalog, roles));
 
-        // the way of a write
+        // the write path
         Map<GroupResource, Hook> hooks = new HashMap<>();
         this.admission = AdmissionPlugins.all(
                 catalog, roles, authorizer, extensions, webhooks, new StoredQuotaStatus(catalog, this::writer));
@@ -77,33 +77,33 @@ public final class Registry implements AutoCloseable {
         this.writer = new Writer(admission, hooks, catalog, authors, clock);
         this.deleter = new Deleter(admission, hooks, authors, clock);
 
-        // subresources that are more than a part of their object
+        // subresources with a kind of their own
         this.scales = new Scales(writer, catalog);
         this.connect = new Connect(admission);
         this.binding = new Binding(admission, writer, clock);
         this.eviction = new Eviction(admission, writer, deleter, catalog, clock);
 
-        // what goes on without a request
+        // background controllers
         this.definitionLife =
                 new DefinitionController(store, catalog, writer, deleter, webhooks.client(catalog, ""), clock);
         this.typeChecks = new TypeChecks(catalog, writer, clock);
 
-        // what writes bring along
+        // write hooks
         hooks.put(DEFINITIONS, definitionLife.hook());
         hooks.put(new GroupResource("", "services"), new ServiceHook(catalog, writer, deleter, store));
     }
 
-    /** A registry that calls no webhooks. */
+    /** Opens a registry that calls no webhooks. */
     public static Registry open(Store store, Clock clock) {
         return open(store, Webhooks.NONE, clock);
     }
 
-    /** A registry without parts of an application's own. */
+    /** Opens a registry without extensions. */
     public static Registry open(Store store, Webhooks webhooks, Clock clock) {
         return open(store, webhooks, Extensions.NONE, clock);
     }
 
-    /** Opens the registry and makes what every cluster has. The store stays the caller's to close. */
+    /** Opens the registry and creates the bootstrap objects. The caller must close the store. */
     public static Registry open(Store store, Webhooks webhooks, Extensions extensions, Clock clock) {
         Registry registry = new Registry(store, webhooks, extensions, clock);
         new Bootstrap(registry.catalog, registry.writer, clock).run();
@@ -113,7 +113,7 @@ public final class Registry implements AutoCloseable {
         return registry;
     }
 
-    /** Turns an admission plugin on that is off by default. */
+    /** Enables an admission plugin that is disabled by default. */
     public void enableAdmission(String plugin) {
         admission.enable(plugin);
     }
@@ -123,8 +123,8 @@ public final class Registry implements AutoCloseable {
     }
 
     /**
-     * Says who may do what: by the stored roles and bindings, and nodes by their pods, unless the application decides otherwise. Requests,
-     * admission, policies and reviews all ask it.
+     * Returns the authorizer for requests, admission, policies and access reviews. It is the Node authorizer and RBAC,
+     * unless the application replaces it.
      */
     public Authorizer authorizer() {
         return authorizer;
@@ -154,7 +154,7 @@ public final class Registry implements AutoCloseable {
         return binding;
     }
 
-    /** Tokens for service accounts, made by this issuer. */
+    /** Returns the {@code token} subresource of service accounts, backed by the given issuer. */
     public TokenRequests tokenRequests(TokenGrant.Issuer issuer) {
         return new TokenRequests(admission, catalog, issuer, clock);
     }
@@ -171,16 +171,16 @@ public final class Registry implements AutoCloseable {
         return store;
     }
 
-    /** Returns when all is known, and served, that any process had written to the store before the call. */
+    /** Blocks until all writes that any process made to the store before this call are visible and served. */
     public void catchUp() {
         store.catchUp();
         definitionLife.catchUp();
     }
 
     /**
-     * Frees addresses and node ports that no Service has any more, until the result is closed.
+     * Periodically releases leaked cluster IPs and node ports, until the result is closed.
      *
-     * @param chosen whether it is this registry's turn, of all on the same store
+     * @param chosen whether this registry is the one that runs the task, among all that share the store
      */
     public UnusedAllocations freeUnused(BooleanSupplier chosen) {
         return UnusedAllocations.free(catalog, writer, deleter, store, chosen);

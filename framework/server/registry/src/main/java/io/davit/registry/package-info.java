@@ -1,4 +1,4 @@
-/** The one generic resource store: every verb of every kind, over any storage engine. */
+/** The generic registry, which implements all verbs for all kinds on any storage engine. */
 @NullMarked
 package io.davit.registry;
 

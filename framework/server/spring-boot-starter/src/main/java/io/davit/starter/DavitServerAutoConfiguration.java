@@ -36,10 +36,11 @@ import org.springframework.context.annotation.Fallback;
 import org.springframework.context.annotation.Lazy;
 
 /**
- * Starts an API server with the application, and stops it with it.
+ * Starts an embedded API server with the application, and stops it on shutdown.
  *
- * <p>Each part that the application has as a bean takes the place of the usual one: {@link Store}, {@link Keyring}, {@link Clock} and {@link
- * Authorizer}. Beans of type {@link Authenticator} and {@link AdmissionStep} join the built-in ones. A {@link DavitServer} of its own replaces everything.
+ * <p>A {@link Store}, {@link Keyring}, {@link Clock} or {@link Authorizer} bean replaces the default. {@link
+ * Authenticator} and {@link AdmissionStep} beans are added to the built-in ones. A {@link DavitServer} bean disables
+ * this auto-configuration.
  */
 @AutoConfiguration
 @ConditionalOnProperty(prefix = "davit.server", name = "enabled", matchIfMissing = true)
@@ -49,7 +50,7 @@ public final class DavitServerAutoConfiguration {
 
     private static final Logger LOG = LoggerFactory.getLogger(DavitServerAutoConfiguration.class);
 
-    /** The first address of the default service range, which is the {@code kubernetes} Service's. */
+    /** The cluster IP of the {@code kubernetes} Service, which is the first address of the default Service CIDR. */
     private static final String SERVICE_ADDRESS = "10.0.0.1";
 
     private static final String DATA = "davit.server.data";
@@ -89,14 +90,14 @@ public final class DavitServerAutoConfiguration {
                 : StartFailure.explained(DATA, () -> Keyring.in(directory.certificates(), hosts, Clock.systemUTC()));
     }
 
-    /** A fallback: where another authorizer is wanted, the application's own comes first. */
+    /** A fallback bean, so that an application's own authorizer takes precedence. */
     @Bean
     @Fallback
     RbacAuthorizer davitRbacAuthorizer() {
         return new RbacAuthorizer();
     }
 
-    /** Not lazy, whatever the application's other beans are. */
+    /** Eager even if lazy initialization is enabled. */
     @Bean
     @Lazy(false)
     DavitServer davitServer(
@@ -158,7 +159,7 @@ public final class DavitServerAutoConfiguration {
         LOG.info("The Kubernetes API is at {}; for kubectl: {}", server.url(), Kubeconfig.export(file));
     }
 
-    /** With Spring Boot's health on the class path. */
+    /** Applies if Spring Boot's health support is on the class path. */
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(HealthIndicator.class)
     static class HealthConfiguration {
@@ -170,7 +171,7 @@ public final class DavitServerAutoConfiguration {
         }
     }
 
-    /** With Micrometer on the class path; Spring Boot's actuator binds the meters. */
+    /** Applies if Micrometer is on the class path. Spring Boot Actuator binds the meters. */
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(MeterBinder.class)
     static class MetricsConfiguration {

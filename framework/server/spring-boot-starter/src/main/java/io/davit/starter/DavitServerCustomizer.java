@@ -2,7 +2,10 @@ package io.davit.starter;
 
 import io.davit.apiserver.DavitServerOptions;
 
-/** A bean of this type changes how the API server is started, beyond what properties and other beans say. */
+/**
+ * Callback interface for beans that customize the API server's options beyond what properties and other beans
+ * configure.
+ */
 @FunctionalInterface
 public interface DavitServerCustomizer {
 

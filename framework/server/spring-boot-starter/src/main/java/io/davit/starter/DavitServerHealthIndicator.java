@@ -6,7 +6,7 @@ import java.util.List;
 import org.springframework.boot.health.contributor.AbstractHealthIndicator;
 import org.springframework.boot.health.contributor.Health;
 
-/** Up while the server's own {@code /readyz} would answer {@code ok}; else it names the checks that failed. */
+/** Reports UP while the server's {@code /readyz} checks pass, and otherwise lists the failed checks. */
 final class DavitServerHealthIndicator extends AbstractHealthIndicator {
 
     private final DavitServer server;

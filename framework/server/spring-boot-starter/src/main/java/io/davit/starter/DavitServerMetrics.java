@@ -9,10 +9,13 @@ import io.micrometer.core.instrument.binder.MeterBinder;
 import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
 
-/** How busy the API server is, among the application's own metrics. The server's {@code /metrics} says more. */
+/**
+ * Adds the API server's main request metrics to the application's registry. The server's {@code /metrics} has the full
+ * set.
+ */
 final class DavitServerMetrics implements MeterBinder {
 
-    /** By the first digit of the code, in the words of Spring Boot's {@code http.server.requests}. */
+    /** Maps the first digit of a status code to the outcome tag of Spring Boot's {@code http.server.requests}. */
     private static final Map<String, String> OUTCOMES =
             Map.of("2", "SUCCESS", "3", "REDIRECTION", "4", "CLIENT_ERROR", "5", "SERVER_ERROR");
 

@@ -8,18 +8,18 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * The API server inside the application.
+ * Configuration properties for the embedded API server.
  *
- * @param enabled Whether the application has an API server.
- * @param address Address to listen on. With the default, only this machine reaches the server.
+ * @param enabled Whether to start the embedded API server.
+ * @param address Address to listen on. The default only accepts local connections.
  * @param port Port to listen on. 0 picks a free one.
- * @param hostNames Further names and addresses that clients know the server by, for its certificate.
- * @param data Directory that keeps objects and certificates, as ./davit up --data does. By default they are in memory, and gone when the
- *     application stops.
- * @param kubeconfig Where to write the administrator's kubeconfig. By default it is not written.
- * @param tokenAuthFile File of bearer tokens, a line each: token,user,uid,"group1,group2".
- * @param keepHistory How long the past of objects can be read, at least.
- * @param eventTtl How long Events stay after their last write. 0 is for ever.
+ * @param hostNames Additional host names and IP addresses for the serving certificate.
+ * @param data Directory for objects and certificates, as with ./davit up --data. By default they are kept in memory and
+ *     lost when the application stops.
+ * @param kubeconfig File to write the administrator's kubeconfig to. By default it is not written.
+ * @param tokenAuthFile Static token file, with one token,user,uid,"group1,group2" entry per line.
+ * @param keepHistory Minimum time for which previous revisions of objects are retained.
+ * @param eventTtl Time for which Events are retained after their last write. 0 retains them forever.
  */
 @ConfigurationProperties("davit.server")
 record DavitServerProperties(

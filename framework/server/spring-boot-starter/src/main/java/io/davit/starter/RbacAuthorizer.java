@@ -8,8 +8,8 @@ import io.davit.rbac.User;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides by the roles and bindings that are stored. It is asked unless the application has an {@link Authorizer} of its own, which may
- * leave decisions to it:
+ * The default authorizer, which uses the stored RBAC roles and bindings. An application's own {@link Authorizer} bean
+ * replaces it, and may delegate to it:
  *
  * <pre>{@code
  * @Bean
@@ -24,7 +24,7 @@ public final class RbacAuthorizer implements Authorizer {
 
     RbacAuthorizer() {}
 
-    /** The server has opened its store. */
+    /** Sets the delegate, once the server has opened its store. */
     void decideBy(Authorizer roles) {
         stored = roles;
     }

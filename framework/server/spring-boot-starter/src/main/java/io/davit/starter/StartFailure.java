@@ -11,7 +11,10 @@ import org.springframework.boot.web.server.WebServerException;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
 
-/** Why the API server cannot start, and which property to correct; Spring Boot prints both in place of a stack trace. */
+/**
+ * Thrown when the API server cannot start. Spring Boot prints the cause and the property to correct instead of a stack
+ * trace.
+ */
 final class StartFailure extends RuntimeException {
 
     private static final long serialVersionUID = 1;
@@ -23,7 +26,7 @@ final class StartFailure extends RuntimeException {
         this.action = action;
     }
 
-    /** Makes a part from what a property names. */
+    /** Creates a component, attributing a failure to the given property. */
     static <T> T explained(String property, Supplier<T> part) {
         try {
             return part.get();
@@ -35,7 +38,7 @@ final class StartFailure extends RuntimeException {
         }
     }
 
-    /** Starts to listen. */
+    /** Starts the server, attributing a failure to the responsible property. */
     static <T> T explained(DavitServerProperties properties, Supplier<T> server) {
         try {
             return server.get();
@@ -68,7 +71,10 @@ final class StartFailure extends RuntimeException {
         return innermost.getMessage() == null ? innermost.getClass().getSimpleName() : innermost.getMessage();
     }
 
-    /** Comes before Spring Boot's own analyzers: one of them takes the port for that of the application's web server. */
+    /**
+     * Runs before Spring Boot's analyzers, one of which would attribute a port conflict to the application's web
+     * server.
+     */
     @Order(Ordered.HIGHEST_PRECEDENCE)
     static final class Analyzer implements FailureAnalyzer {
 

@@ -1,4 +1,4 @@
-/** The API server as a part of any Spring Boot application. */
+/** Auto-configuration that embeds the API server in a Spring Boot application. */
 @NullMarked
 package io.davit.starter;
 

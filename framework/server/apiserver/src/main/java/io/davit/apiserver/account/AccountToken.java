@@ -14,10 +14,10 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What a service account token says.
+ * The claims of a service account token.
  *
- * @param id of this one token
- * @param bound the objects that it ends with, by {@code pod}, {@code secret} and {@code node}
+ * @param id the unique token ID
+ * @param bound the objects that the token is bound to, keyed by {@code pod}, {@code secret} and {@code node}
  */
 public record AccountToken(
         String id,
@@ -33,7 +33,7 @@ public record AccountToken(
     private static final String SUBJECT = "system:serviceaccount:";
     private static final List<String> BINDABLE = List.of("pod", "secret", "node");
 
-    /** The claims of a new token. */
+    /** Builds the claims of a new token. */
     static ObjectNode claims(TokenGrant grant, String issuer, String id) {
         long issued = grant.issued().getEpochSecond();
         ObjectNode claims = Json.object();
@@ -63,7 +63,7 @@ public record AccountToken(
         }
     }
 
-    /** Reads claims; null when another issuer's, or of no service account. */
+    /** Parses claims. Returns null if they have another issuer or name no service account. */
     static @Nullable AccountToken of(JsonNode claims, String issuer) {
         JsonNode ours = claims.path(OURS);
         Named account = named(ours.path("serviceaccount"));

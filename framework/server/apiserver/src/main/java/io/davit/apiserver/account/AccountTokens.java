@@ -38,20 +38,21 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Signs tokens of service accounts, and finds out whose they are. A token is valid while its account and the object that it is bound to exist.
+ * Signs and validates service account tokens. A token is valid while its service account and its bound object exist.
  *
- * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/service-accounts-admin/#bound-service-account-tokens">Bound service
- *     account tokens</a>
+ * @see <a
+ *     href="https://kubernetes.io/docs/reference/access-authn-authz/service-accounts-admin/#bound-service-account-tokens">Bound
+ *     service account tokens</a>
  */
 public final class AccountTokens implements TokenGrant.Issuer {
 
-    /** The issuer, which is also this server as an audience. */
+    /** The issuer URL, which is also this server's audience. */
     static final String ISSUER = TokenRequests.API_SERVER;
 
     private static final String EXTRA = "authentication.kubernetes.io/";
     private static final Map<String, String> RESOURCES = Map.of("pod", "pods", "secret", "secrets", "node", "nodes");
 
-    /** On a Secret: nobody has used its token for a year, so that it will soon be deleted. */
+    /** Marks a Secret whose legacy token has been unused for a year and will soon be deleted. */
     private static final String INVALID_SINCE = "kubernetes.io/legacy-token-invalid-since";
 
     /* Clocks differ, and what is being deleted may still have to end its work. */
@@ -85,7 +86,7 @@ public final class AccountTokens implements TokenGrant.Issuer {
         return token.serialize();
     }
 
-    /** What a token says that was signed here; null for any other text. */
+    /** Returns the claims of a token that this server signed, or null for any other string. */
     public @Nullable AccountToken read(String token) {
         try {
             JWSObject signed = JWSObject.parse(token);
@@ -119,7 +120,7 @@ public final class AccountTokens implements TokenGrant.Issuer {
         return new Caller(account.name(), token.account().uid(), account.groups(), extra(token));
     }
 
-    /** The public keys as others read them, to verify tokens themselves. */
+    /** Returns the public keys as a JWK set, for external token verification. */
     JWKSet published() {
         keys.signing();
         return new JWKSet(keys.trusted().stream()
@@ -212,7 +213,7 @@ public final class AccountTokens implements TokenGrant.Issuer {
         return extra;
     }
 
-    /** Of which object a name speaks, and until when. */
+    /** The UID of a named object, and when tokens bound to it stop being valid. */
     private record Life(String uid, Instant end) {
 
         static Life of(ObjectNode object) {

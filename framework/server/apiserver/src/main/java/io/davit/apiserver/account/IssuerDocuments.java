@@ -10,9 +10,10 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The issuer of service account tokens as OpenID Connect describes it, for others that want to verify them.
+ * Serves the OpenID Connect discovery document and key set for service account tokens.
  *
- * @see <a href="https://kubernetes.io/docs/tasks/configure-pod-container/configure-service-account/#service-account-issuer-discovery">Service
+ * @see <a
+ *     href="https://kubernetes.io/docs/tasks/configure-pod-container/configure-service-account/#service-account-issuer-discovery">Service
  *     account issuer discovery</a>
  */
 public final class IssuerDocuments {
@@ -30,9 +31,9 @@ public final class IssuerDocuments {
     }
 
     /**
-     * The document of a path; null for other paths.
+     * Returns the document at a path, or null for other paths.
      *
-     * @param serverAddress host and port, as the client reaches this server
+     * @param serverAddress the host and port that the client used
      */
     public @Nullable Document answer(String method, String path, Negotiation negotiation, String serverAddress) {
         String plain = path.endsWith("/") ? path.substring(0, path.length() - 1) : path;

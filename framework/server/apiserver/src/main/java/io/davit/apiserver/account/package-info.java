@@ -1,4 +1,4 @@
-/** Tokens of service accounts: how they are signed, read and published. */
+/** Signs and validates service account tokens, and publishes their keys. */
 @NullMarked
 package io.davit.apiserver.account;
 

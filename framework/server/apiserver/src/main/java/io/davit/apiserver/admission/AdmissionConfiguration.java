@@ -15,9 +15,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the settings of admission plugins from a file that kube-apiserver reads, too.
+ * Parses an AdmissionConfiguration file in kube-apiserver's format.
  *
- * @see <a href="https://kubernetes.io/docs/reference/config-api/apiserver-config.v1/#apiserver-config-k8s-io-v1-AdmissionConfiguration">
+ * @see <a
+ *     href="https://kubernetes.io/docs/reference/config-api/apiserver-config.v1/#apiserver-config-k8s-io-v1-AdmissionConfiguration">
  *     AdmissionConfiguration</a>
  */
 public final class AdmissionConfiguration {
@@ -43,7 +44,9 @@ public final class AdmissionConfiguration {
         this.files = files;
     }
 
-    /** @throws ConfigurationException that tells of all mistakes at once */
+    /**
+     * @throws ConfigurationException listing all errors
+     */
     public static AdmissionSettings parse(String text, AdmissionFiles files) {
         return new AdmissionConfiguration(files).read(text);
     }
@@ -73,7 +76,7 @@ public final class AdmissionConfiguration {
         return settings;
     }
 
-    /** Finds the settings of a plugin, in this file or in another. A plugin may be named without any. */
+    /** Locates a plugin's configuration, inline or in another file. A plugin may be listed without one. */
     private void find(Section plugin) {
         String name = plugin.text("name");
         String path = plugin.text("path");

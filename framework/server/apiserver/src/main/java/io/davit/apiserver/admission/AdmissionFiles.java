@@ -4,14 +4,17 @@ import io.davit.apiserver.webhook.WebhookTarget;
 import io.davit.apiserver.webhook.WebhookUsers;
 import java.nio.file.Path;
 
-/** The files that an AdmissionConfiguration names. What cannot be read fails with a message that tells why. */
+/**
+ * Reads the files that an AdmissionConfiguration references. Methods throw with a descriptive message if a file cannot
+ * be read.
+ */
 public interface AdmissionFiles {
 
     String text(String path);
 
-    /** The server that a kubeconfig names. */
+    /** Returns the server that a kubeconfig points to. */
     WebhookTarget target(Path kubeconfig);
 
-    /** The users of a kubeconfig. */
+    /** Returns the users of a kubeconfig. */
     WebhookUsers users(Path kubeconfig);
 }

@@ -7,10 +7,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an AdmissionConfiguration says.
+ * A parsed AdmissionConfiguration.
  *
- * @param images whom ImagePolicyWebhook asks; null when it has no settings
- * @param webhookUsers who the server is to admission webhooks, by the name of the plugin that calls them
+ * @param images the ImagePolicyWebhook backend; null if it is not configured
+ * @param webhookUsers the server's client credentials for admission webhooks, by admission plugin name
  */
 public record AdmissionSettings(
         PluginSettings plugins, ImageReviews.@Nullable Settings images, Map<String, WebhookUsers> webhookUsers) {

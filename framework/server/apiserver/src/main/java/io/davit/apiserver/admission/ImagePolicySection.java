@@ -7,14 +7,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** The settings of ImagePolicyWebhook. */
+/** Parses the configuration of ImagePolicyWebhook. */
 final class ImagePolicySection {
 
     private static final int LONGEST = 1800;
 
     private ImagePolicySection() {}
 
-    /** Null when something is wrong. */
+    /** Returns null if the configuration is invalid. */
     static ImageReviews.@Nullable Settings read(Section configuration, AdmissionFiles files) {
         Section policy = configuration.section("imagePolicy");
         configuration.end();
@@ -22,7 +22,7 @@ final class ImagePolicySection {
         Duration allowed = seconds(policy, "allowTTL", Duration.ofMinutes(5));
         Duration refused = seconds(policy, "denyTTL", Duration.ofSeconds(30));
         boolean allowsFailures = policy.flag("defaultAllow");
-        // a server that was not reached is asked once more, at once
+        // a failed connection is retried once, without backoff
         policy.has("retryBackoff");
         policy.end();
         if (file.isEmpty()) {
@@ -45,7 +45,7 @@ final class ImagePolicySection {
         }
     }
 
-    /** From a second to half an hour; -1 is for not at all, 0 for the usual time. */
+    /** Reads a TTL between one second and 30 minutes; -1 disables caching, and 0 selects the default. */
     private static Duration seconds(Section policy, String name, Duration usual) {
         long seconds = policy.number(name, 0);
         if (seconds < -1 || seconds > LONGEST) {

@@ -10,7 +10,7 @@ import java.util.List;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The settings of plugins that limit how much there may be. */
+/** Parses the configuration of EventRateLimit and ResourceQuota. */
 final class LimitSections {
 
     private static final String[] OPERATORS = {"In", "NotIn", "Exists", "DoesNotExist"};

@@ -13,7 +13,7 @@ import java.util.Set;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The settings of plugins that look at pods. */
+/** Parses the configuration of the admission plugins for pods. */
 final class PodSections {
 
     private static final String SECURITY = "pod-security.admission.config.k8s.io/";
@@ -21,7 +21,7 @@ final class PodSections {
 
     private PodSections() {}
 
-    /** What is the default says the same as a namespace's labels do. */
+    /** The defaults have the same meaning as the corresponding namespace labels. */
     static PodSecuritySettings security(Section configuration) {
         configuration.requireKind(
                 "PodSecurityConfiguration", SECURITY + "v1", SECURITY + "v1beta1", SECURITY + "v1alpha1");

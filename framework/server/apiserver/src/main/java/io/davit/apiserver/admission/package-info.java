@@ -1,4 +1,4 @@
-/** Reads the settings of admission plugins. */
+/** Parses the configuration of admission plugins. */
 @NullMarked
 package io.davit.apiserver.admission;
 

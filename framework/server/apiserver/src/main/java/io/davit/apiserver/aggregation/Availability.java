@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The condition {@code Available} of an APIService, in kube-apiserver's words. */
+/** The {@code Available} condition of an APIService, with kube-apiserver's reasons and messages. */
 record Availability(boolean available, String reason, String message) {
 
     static final Availability PASSED = new Availability(true, "Passed", "all checks passed");
@@ -22,7 +22,7 @@ record Availability(boolean available, String reason, String message) {
         return missing("FailedDiscoveryCheck", "failing or missing response from " + url + ": " + problem);
     }
 
-    /** What is wrong with a service before anybody asks it; null for nothing. */
+    /** Checks the Service without calling it. Returns null if there is no problem. */
     static @Nullable Availability problem(Catalog catalog, WebhookEndpoint.Service wanted) {
         String name = "service/" + wanted.name() + " in " + Json.quote(wanted.namespace());
         CachedObject service = catalog.get(SERVICES, wanted.namespace(), wanted.name());

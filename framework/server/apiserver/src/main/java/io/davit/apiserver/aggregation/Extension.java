@@ -7,14 +7,14 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * What is known of an extension API server.
+ * The last known state of an extension API server.
  *
- * @param availability null before it was asked
- * @param described the {@code APIResourceList} that it answered last; empty before it did
- * @param openApi the path and query of its OpenAPI v3 document; empty where it has none
- * @param definitions what its OpenAPI v2 document says of its version; empty where it has none
- * @param failures how often it did not answer, since it did
- * @param next when to ask it again
+ * @param availability null before the first probe
+ * @param described its latest {@code APIResourceList}; empty before the first response
+ * @param openApi the path and query of its OpenAPI v3 document; empty if it has none
+ * @param definitions the part of its OpenAPI v2 document for this version; empty if it has none
+ * @param failures the number of consecutive failed probes
+ * @param next the time of the next probe
  */
 record Extension(
         ExtensionServer server,
@@ -40,7 +40,7 @@ record Extension(
         return new Extension(server, Availability.PASSED, resources, document, defined, 0, now.plus(LONGEST));
     }
 
-    /** It keeps its resources: discovery goes on telling of them, as stale. */
+    /** Records a failed probe. The resources are retained, and discovery reports them as stale. */
     Extension failed(Availability why, Instant now) {
         Duration wait = SHORTEST.multipliedBy(1L << Math.min(failures, 5));
         return new Extension(

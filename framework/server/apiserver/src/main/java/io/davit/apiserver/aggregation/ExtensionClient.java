@@ -49,18 +49,21 @@ import reactor.netty.http.client.HttpClientResponse;
 import reactor.netty.resources.ConnectionProvider;
 
 /**
- * Asks extension API servers, in the name of whoever made a request: with the certificate of the front proxy and the user in headers, which
- * they trust from nobody else.
+ * Sends requests to extension API servers on behalf of a user. It presents the front proxy client certificate and
+ * passes the user in headers, which those servers trust only with that certificate.
  */
 public final class ExtensionClient implements AutoCloseable {
 
-    /** Each watch needs one. */
+    /** Each watch needs its own connection. */
     private static final int MOST_CONNECTIONS = 10_000;
 
     private static final Duration CONNECTED = Duration.ofSeconds(5);
     private static final int MOST_CLIENTS = 200;
 
-    /** These are between two neighbours. What {@code Connection} lists is, too, but could be any header: it is not looked at. */
+    /**
+     * The hop-by-hop headers. Headers listed in {@code Connection} are hop-by-hop too, but that list is ignored because
+     * it could name any header.
+     */
     private static final Set<String> HOP_BY_HOP = Set.of(
             "connection",
             "keep-alive",
@@ -81,19 +84,21 @@ public final class ExtensionClient implements AutoCloseable {
             .build();
     private final Map<Client, HttpClient> clients = new ConcurrentHashMap<>();
 
-    /** @param names the headers that extension servers were told of */
+    /**
+     * @param names the request header names that are published to extension servers
+     */
     public ExtensionClient(Catalog catalog, FrontProxy proxy, TrustedProxies names) {
         this.services = new ServiceAddresses(catalog);
         this.proxy = proxy;
         this.names = names;
     }
 
-    /** Whether a header speaks of one connection alone, and is not handed on. */
+    /** Returns whether a header is hop-by-hop and must not be proxied. */
     public static boolean isBetweenNeighbours(String header) {
         return HOP_BY_HOP.contains(header.toLowerCase(Locale.ROOT));
     }
 
-    /** Whether a header is for this server alone: it speaks of one connection, or of who the client is. */
+    /** Returns whether a header must not be proxied because it is hop-by-hop or carries the client's identity. */
     public static boolean isForThisServer(String header) {
         String name = header.toLowerCase(Locale.ROOT);
         return isBetweenNeighbours(name)
@@ -102,7 +107,7 @@ public final class ExtensionClient implements AutoCloseable {
                 || name.startsWith("x-remote-");
     }
 
-    /** A request to be handed on: the target has been checked, and the headers are the client's. */
+    /** A request to proxy, with a validated target and the client's headers. */
     public record Request(String method, String target, HttpHeaders headers, Publisher<ByteBuf> body) {
 
         static Request get(String target) {
@@ -112,9 +117,9 @@ public final class ExtensionClient implements AutoCloseable {
     }
 
     /**
-     * Sends a request and gives the answer to whoever reads it, as fast as it is read.
+     * Sends a request and streams the response to the reader, with backpressure.
      *
-     * @throws WebhookFailure where nothing tells where the server is; a failure of the connection is one, too
+     * @throws WebhookFailure if the server's address cannot be resolved or the connection fails
      */
     public <T> Flux<T> send(
             ExtensionServer server,
@@ -142,10 +147,10 @@ public final class ExtensionClient implements AutoCloseable {
     }
 
     /**
-     * Has a client's connection go on to a server, in the protocol that it asks for. The result is what the server says if it refuses; else there is none, and
-     * nothing more is to be written to the client.
+     * Proxies a connection upgrade. Emits the server's response if it rejects the upgrade; otherwise completes empty,
+     * and nothing more may be written to the client.
      *
-     * @throws WebhookFailure as {@link #send}
+     * @throws WebhookFailure as for {@link #send}
      */
     public Mono<Tunnel.Refusal> upgrade(ExtensionServer server, Caller user, Request request, Channel client) {
         InetSocketAddress address = services.of(server.service());
@@ -163,7 +168,7 @@ public final class ExtensionClient implements AutoCloseable {
                         new WebhookFailure(ConnectionFailures.describe(Exceptions.unwrap(failure), address)));
     }
 
-    /** Without what was said to this server alone, and without names that only this server may give. */
+    /** Removes the headers that are meant for this server, and the identity headers that only this server may set. */
     private void clean(HttpHeaders headers) {
         for (String name : List.copyOf(headers.names())) {
             if (isForThisServer(name) || isNaming(name.toLowerCase(Locale.ROOT))) {
@@ -191,7 +196,7 @@ public final class ExtensionClient implements AutoCloseable {
                 .forEach(prefix -> user.extra().forEach((key, values) -> headers.set(prefix + escaped(key), values)));
     }
 
-    /** Keys may have characters that names of headers cannot have. */
+    /** Escapes the characters of an extra key that are not allowed in header names. */
     private static String escaped(String key) {
         return URLEncoder.encode(key, StandardCharsets.UTF_8)
                 .replace("+", "%20")

@@ -7,11 +7,12 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What serves a version of a group in place of this server, as its APIService says.
+ * An extension API server that serves a group version, as declared by its APIService.
  *
- * @param caBundle base64 of the PEM certificates that are trusted, and no others; empty for those of the machine
- * @param insecure whether any certificate will do
- * @see <a href="https://kubernetes.io/docs/concepts/extend-kubernetes/api-extension/apiserver-aggregation/">The aggregation layer</a>
+ * @param caBundle the only trusted CAs, as base64-encoded PEM; empty for the system trust store
+ * @param insecure whether to skip certificate verification
+ * @see <a href="https://kubernetes.io/docs/concepts/extend-kubernetes/api-extension/apiserver-aggregation/">The
+ *     aggregation layer</a>
  */
 public record ExtensionServer(
         GroupVersion groupVersion,
@@ -23,7 +24,7 @@ public record ExtensionServer(
 
     private static final int HTTPS = 443;
 
-    /** Null for an APIService without a service: its version is served here. */
+    /** Returns null for a local APIService, which has no service. */
     static @Nullable ExtensionServer of(ObjectNode apiService) {
         JsonNode spec = apiService.path("spec");
         JsonNode service = spec.path("service");
@@ -44,12 +45,12 @@ public record ExtensionServer(
                 spec.path("versionPriority").asInt(0));
     }
 
-    /** The name of its APIService. */
+    /** Returns the name of the APIService. */
     public String name() {
         return groupVersion.version() + "." + groupVersion.group();
     }
 
-    /** Where its version is described, and under which its resources are. */
+    /** Returns the discovery path of the group version, which is also the prefix of its resources. */
     String path() {
         return "/apis/" + groupVersion;
     }

@@ -37,8 +37,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Follows the APIServices that name a service: asks each again and again whether it answers and what it serves, and writes the condition
- * {@code Available}. Without any of them it only waits for the first.
+ * Watches APIServices that reference a Service, periodically probes each for availability and discovery, and updates
+ * its {@code Available} condition. Idle while there are none.
  */
 public final class ExtensionServers implements AutoCloseable {
 
@@ -50,7 +50,7 @@ public final class ExtensionServers implements AutoCloseable {
     private static final String OPENAPI_V2 = "/openapi/v2";
     private static final String AVAILABLE = "Available";
 
-    /** On APIServices that this server makes for what it serves itself. */
+    /** The label of the APIServices that this server creates for its own groups. */
     private static final String LOCAL = "kube-aggregator.kubernetes.io/automanaged";
 
     private static final Caller AGGREGATOR = Caller.of("system:kube-aggregator", "system:masters");
@@ -88,7 +88,9 @@ public final class ExtensionServers implements AutoCloseable {
         return servers;
     }
 
-    /** What serves a path in place of this server: one below {@code /apis/GROUP/VERSION}, or its OpenAPI document. Null for none. */
+    /**
+     * Returns the extension server for a path under {@code /apis/GROUP/VERSION} or for its OpenAPI document, or null.
+     */
     public @Nullable ExtensionServer at(String path) {
         if (extensions.isEmpty()) {
             return null;
@@ -105,7 +107,7 @@ public final class ExtensionServers implements AutoCloseable {
                 : extensions.get(new GroupVersion(parts[2], parts[3]));
     }
 
-    /** Why a server is not asked now; empty when it is. */
+    /** Returns why a server is unavailable; empty if it is available. */
     public String away(ExtensionServer server) {
         Extension known = extensions.get(server.groupVersion());
         return known != null && known.isAway()
@@ -118,7 +120,7 @@ public final class ExtensionServers implements AutoCloseable {
         return generation;
     }
 
-    /** For discovery. */
+    /** Returns the aggregated group versions, for discovery. */
     public List<ForeignVersion> versions() {
         return extensions.values().stream()
                 .map(each -> new ForeignVersion(
@@ -130,7 +132,7 @@ public final class ExtensionServers implements AutoCloseable {
                 .toList();
     }
 
-    /** Where OpenAPI v3 documents are, by the names that the list of documents has for them. */
+    /** Returns the URLs of the OpenAPI v3 documents, by their names in the index. */
     public Map<String, String> documents() {
         Map<String, String> documents = new TreeMap<>();
         extensions.values().stream()
@@ -139,7 +141,7 @@ public final class ExtensionServers implements AutoCloseable {
         return documents;
     }
 
-    /** What other servers say of their versions in OpenAPI v2, in the order of their names. */
+    /** Returns the extension servers' OpenAPI v2 documents, sorted by name. */
     public List<JsonNode> definitions() {
         return extensions.values().stream()
                 .filter(each -> !each.definitions().isEmpty())
@@ -170,7 +172,7 @@ public final class ExtensionServers implements AutoCloseable {
         return false;
     }
 
-    /** Takes over what the APIServices say now. What is known of a server stays while its address does. */
+    /** Syncs with the current APIServices. A server's state is retained unless its address changes. */
     private void follow() {
         Map<GroupVersion, Extension> known = extensions;
         Map<GroupVersion, Extension> now = new HashMap<>();
@@ -200,7 +202,7 @@ public final class ExtensionServers implements AutoCloseable {
         try {
             JsonNode resources = get(server, server.path());
             String document = document(server);
-            // the whole OpenAPI v2 document is large: it is fetched again only when something else has changed
+            // the OpenAPI v2 document is large, so it is refetched only when something else has changed
             boolean same = !extension.isAway()
                     && !extension.definitions().isEmpty()
                     && resources.equals(extension.described())
@@ -216,7 +218,7 @@ public final class ExtensionServers implements AutoCloseable {
         return "https://" + server.service().host() + ":" + server.service().port() + server.path();
     }
 
-    /** Older servers have no documents of version 3. */
+    /** Older servers have no OpenAPI v3 documents. */
     private String document(ExtensionServer server) {
         try {
             return get(server, OPENAPI)
@@ -230,7 +232,7 @@ public final class ExtensionServers implements AutoCloseable {
         }
     }
 
-    /** Of its OpenAPI v2 document, which is also of other versions. */
+    /** Extracts this version's part of the server's OpenAPI v2 document. */
     private JsonNode definitions(ExtensionServer server) {
         try {
             JsonNode whole = get(server, OPENAPI_V2);
@@ -251,7 +253,7 @@ public final class ExtensionServers implements AutoCloseable {
             byte[] body = client.send(server, AGGREGATOR, ExtensionClient.Request.get(path), (response, content) -> {
                         int code = response.status().code();
                         if (code != 200) {
-                            // a body that nobody reads is never released
+                            // an unread body is never released
                             return content.then(
                                     Mono.error(new WebhookFailure("bad status from " + url(server) + ": " + code)));
                         }

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import tools.jackson.databind.JsonNode;
 
-/** An {@code APIResourceList}, as an extension API server describes one of its versions. */
+/** Parses the {@code APIResourceList} of an extension API server. */
 final class ResourceList {
 
     private ResourceList() {}
@@ -44,7 +44,7 @@ final class ResourceList {
                 .custom(true);
     }
 
-    /** The kind of a part can be another group's. */
+    /** A subresource's kind may belong to another group. */
     private static GroupVersionKind kind(GroupVersion version, JsonNode each) {
         String of = each.path("version").asString("");
         GroupVersion its = of.isEmpty() || !each.path("name").asString("").contains("/")

@@ -7,12 +7,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Proxies that may say for whom they ask, and the headers in which they do.
+ * The trusted authenticating proxies, and the headers in which they pass the user.
  *
- * @param authorities who certifies them; never the authority of other clients, who could take any name then
- * @param names the common names that their certificates may have; none for any
- * @param extraPrefixes what the names of headers with more about the user begin with
- * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/authentication/#authenticating-proxy">Authenticating proxy</a>
+ * @param authorities the CAs of the proxies; never the CA of ordinary clients, which could then claim any identity
+ * @param names the allowed common names; empty allows any
+ * @param extraPrefixes the prefixes of the headers that carry extra user information
+ * @see <a
+ *     href="https://kubernetes.io/docs/reference/access-authn-authz/authentication/#authenticating-proxy">Authenticating
+ *     proxy</a>
  */
 public record TrustedProxies(
         List<X509Certificate> authorities,
@@ -35,10 +37,11 @@ public record TrustedProxies(
     }
 
     /**
-     * Whom extension API servers have to trust: this server, and the proxies that it trusts itself.
+     * Returns the proxies that extension API servers must trust: this server, and the proxies that it trusts.
      *
-     * @param frontProxy the authority of this server, where it speaks for others
-     * @param proxies null for none. Their headers are this server's, too: they may hand on all others as their clients send them
+     * @param frontProxy this server's front proxy CA
+     * @param proxies null for none. This server uses their header names too, because they may pass on all other headers
+     *     from their clients unchanged
      */
     public static TrustedProxies with(X509Certificate frontProxy, @Nullable TrustedProxies proxies) {
         if (proxies == null) {
@@ -59,7 +62,7 @@ public record TrustedProxies(
                 proxies.extraPrefixes);
     }
 
-    /** With the names that kubeadm gives to the proxy and its headers. */
+    /** Uses kubeadm's default proxy name and header names. */
     public static TrustedProxies usual(List<X509Certificate> authorities) {
         return new TrustedProxies(
                 authorities,

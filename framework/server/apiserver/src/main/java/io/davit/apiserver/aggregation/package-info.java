@@ -1,4 +1,4 @@
-/** Groups that extension API servers serve: where they are, whether they answer, and how they are asked. */
+/** The aggregation layer: resolves, probes and proxies to extension API servers. */
 @NullMarked
 package io.davit.apiserver.aggregation;
 

@@ -12,13 +12,13 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes down what happens, as far as the policy wants.
+ * Records audit events according to the audit policy.
  *
  * @see <a href="https://kubernetes.io/docs/tasks/debug/debug-cluster/audit/">Auditing</a>
  */
 public final class Audit implements AutoCloseable {
 
-    /** Of a server without a policy. */
+    /** The no-op instance for a server without an audit policy. */
     public static final Audit NONE = new Audit(new AuditPolicy(List.of()), List.of(), Clock.systemUTC());
 
     private final AuditPolicy policy;
@@ -31,7 +31,9 @@ public final class Audit implements AutoCloseable {
         this.clock = clock;
     }
 
-    /** @throws AuditException when the log cannot be written */
+    /**
+     * @throws AuditException if the log is not writable
+     */
     public static Audit start(AuditOptions options, Clock clock) {
         List<EventQueue> backends = new ArrayList<>();
         AuditOptions.Log log = options.log();
@@ -45,7 +47,7 @@ public final class Audit implements AutoCloseable {
         return new Audit(options.policy(), backends, clock);
     }
 
-    /** A request has come, from somebody who is known. */
+    /** Begins auditing an authenticated request. */
     public Trail begin(Caller user, RequestInfo request, Supplier<Origin> origin) {
         Trail trail = trail(user, request, origin);
         trail.received();
@@ -53,9 +55,9 @@ public final class Audit implements AutoCloseable {
     }
 
     /**
-     * A request has come from one whom nobody knows. It is refused, of which there is one event.
+     * Records the single event of a request that failed authentication.
      *
-     * @return the name of the request; empty when nobody audits it
+     * @return the audit ID; empty if the request is not audited
      */
     public String refuse(RequestInfo request, Supplier<Origin> origin, String message) {
         Trail trail = trail(null, request, origin);
@@ -83,7 +85,7 @@ public final class Audit implements AutoCloseable {
         backends.forEach(backend -> backend.add(event));
     }
 
-    /** Returns when everything is written and sent. */
+    /** Blocks until all events are written and sent. */
     @Override
     public void close() {
         backends.forEach(EventQueue::close);

@@ -12,13 +12,13 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What is written of a request at one stage. It is made into JSON once, by the first who writes it.
+ * The audit event of one stage of a request. It is serialized to JSON once, by the first backend that writes it.
  *
  * @see <a href="https://kubernetes.io/docs/reference/config-api/apiserver-audit.v1/#audit-k8s-io-v1-Event">Event</a>
  */
 final class AuditEvent {
 
-    /** About what an event takes without the bodies. */
+    /** The approximate size of an event without bodies. */
     private static final int USUAL = 2_000;
 
     private final Request request;
@@ -31,7 +31,7 @@ final class AuditEvent {
     private final Map<String, String> annotations;
     private byte @Nullable [] json;
 
-    /** What all events of a request have in common. */
+    /** The fields that all events of a request share. */
     record Request(
             String id,
             Treatment treatment,
@@ -59,12 +59,12 @@ final class AuditEvent {
         this.annotations = Map.copyOf(annotations);
     }
 
-    /** About how many bytes it holds in memory. */
+    /** Returns the approximate size in memory, in bytes. */
     int size() {
         return USUAL + (sent == null ? 0 : sent.size()) + (answer == null ? 0 : answer.size());
     }
 
-    /** One line without its end: JSON escapes what would break it. */
+    /** Returns the event as a single line of JSON, without a line terminator. */
     synchronized byte[] json() {
         byte[] known = json;
         if (known == null) {
@@ -74,7 +74,7 @@ final class AuditEvent {
         return known;
     }
 
-    /** What clients send must not end the thread that writes. */
+    /** Client input must not be able to kill the writer thread. */
     private byte[] written() {
         try {
             return Json.bytes(tree(read(sent), read(answer)));
@@ -126,7 +126,7 @@ final class AuditEvent {
         return event;
     }
 
-    /** What the path does not say of the object, its body may. */
+    /** Builds the {@code objectRef}, taking from the body what the path does not provide. */
     private ObjectNode reference(@Nullable JsonNode object) {
         RequestInfo info = request.info();
         JsonNode metadata = object == null ? Json.object() : object.path("metadata");
@@ -146,7 +146,7 @@ final class AuditEvent {
         if (!request.treatment().withoutManagedFields()) {
             return object;
         }
-        // the tree may still be somebody else's
+        // the tree may still be shared
         JsonNode copy = object.deepCopy();
         withoutManagedFields(copy);
         copy.path("items").forEach(AuditEvent::withoutManagedFields);

@@ -1,6 +1,6 @@
 package io.davit.apiserver.audit;
 
-/** What is wrong with the settings of the audit, in words for whoever has written them. */
+/** Thrown when the audit configuration is invalid. The message is meant for the administrator. */
 public final class AuditException extends RuntimeException {
 
     private static final long serialVersionUID = 1;

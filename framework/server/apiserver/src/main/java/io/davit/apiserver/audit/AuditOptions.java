@@ -5,22 +5,22 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What to write of whom, and where.
+ * The audit policy and backends.
  *
- * @param log null for none
- * @param webhook null for none
+ * @param log the log backend; null for none
+ * @param webhook the webhook backend; null for none
  */
 public record AuditOptions(
         AuditPolicy policy, @Nullable Log log, @Nullable WebhookTarget webhook) {
 
     /**
-     * A file of events, a line each.
+     * The options of the log backend, which writes one event per line.
      *
-     * @param path where; {@code -} is standard output
-     * @param megabytes after which a new file is begun; 0 for a hundred
-     * @param backups how many full files are kept; 0 for all
-     * @param days how long full files are kept; 0 for ever
-     * @param compress whether full files are compressed
+     * @param path the log file; {@code -} for standard output
+     * @param megabytes the size at which the file is rotated; 0 for 100
+     * @param backups the number of rotated files to retain; 0 retains all
+     * @param days how long to retain rotated files; 0 retains them forever
+     * @param compress whether to compress rotated files
      */
     public record Log(Path path, int megabytes, int backups, int days, boolean compress) {
 

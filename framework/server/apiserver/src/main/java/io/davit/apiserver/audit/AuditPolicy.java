@@ -6,7 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says what is written down of which request: the first rule that matches decides, and without one nothing is.
+ * An audit policy. The first matching rule applies; a request that matches no rule is not audited.
  *
  * @see <a href="https://kubernetes.io/docs/tasks/debug/debug-cluster/audit/#audit-policy">Audit policy</a>
  */
@@ -21,13 +21,15 @@ public final class AuditPolicy {
     /**
      * Reads a policy in YAML or JSON.
      *
-     * @throws AuditException with everything that is wrong with it
+     * @throws AuditException listing all errors
      */
     public static AuditPolicy parse(String text) {
         return PolicyReader.read(text);
     }
 
-    /** @param user null for one whom nobody knows */
+    /**
+     * @param user null for an unauthenticated request
+     */
     Treatment of(@Nullable Caller user, RequestInfo request) {
         for (AuditRule rule : rules) {
             if (rule.matches(user, request)) {

@@ -17,7 +17,7 @@ record AuditRule(
 
     private static final String ALL = "*";
 
-    /** Some resources of one API group. */
+    /** The resources of one API group that a rule matches. */
     record Resources(String group, List<String> resources, List<String> names) {
 
         boolean match(RequestInfo request) {
@@ -29,7 +29,9 @@ record AuditRule(
                             && resources.stream().anyMatch(each -> matches(each, request)));
         }
 
-        /** Without a subresource a rule is about the resource alone: {@code pods} does not match {@code pods/log}. */
+        /**
+         * A rule without a subresource matches only the resource itself: {@code pods} does not match {@code pods/log}.
+         */
         private static boolean matches(String rule, RequestInfo request) {
             String part = request.subresource();
             String all = part.isEmpty() ? request.resource() : request.resource() + "/" + part;
@@ -40,7 +42,9 @@ record AuditRule(
         }
     }
 
-    /** @param user null for one whom nobody knows */
+    /**
+     * @param user null for an unauthenticated request
+     */
     boolean matches(@Nullable Caller user, RequestInfo request) {
         if (!users.isEmpty() && (user == null || !users.contains(user.name()))) {
             return false;

@@ -4,7 +4,7 @@ import io.davit.apiserver.request.RequestInfo;
 import io.davit.model.GroupResource;
 import java.util.Set;
 
-/** Requests whose bodies hold secrets. They are named in events, and never shown. */
+/** Identifies requests whose bodies contain secrets. Their bodies are never included in audit events. */
 final class Confidential {
 
     private static final GroupResource ACCOUNTS = new GroupResource("", "serviceaccounts");
@@ -13,7 +13,7 @@ final class Confidential {
 
     private Confidential() {}
 
-    /** What the policy says, but at most {@code Metadata} where bodies hold secrets. */
+    /** Caps the audit level at {@code Metadata} for requests whose bodies contain secrets. */
     static Treatment limit(Treatment wanted, RequestInfo request) {
         return wanted.level().includes(Level.REQUEST) && isConfidential(request)
                 ? new Treatment(Level.METADATA, wanted.omitted(), wanted.withoutManagedFields())

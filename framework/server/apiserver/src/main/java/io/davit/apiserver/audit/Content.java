@@ -5,9 +5,9 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The body of a request or an answer. It is read by whoever writes the event, not by the thread that serves the client.
+ * A request or response body. It is parsed by the thread that writes the event, not by the request thread.
  *
- * @param size about how many bytes it holds in memory
- * @param tree a tree of its own; null where the body cannot be read
+ * @param size the approximate size in memory, in bytes
+ * @param tree supplies an unshared tree, or null if the body cannot be parsed
  */
 public record Content(int size, Supplier<@Nullable JsonNode> tree) {}

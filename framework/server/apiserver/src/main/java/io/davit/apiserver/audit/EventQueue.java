@@ -13,9 +13,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Events on their way to where they are kept: a thread of its own writes them, so that no request waits for a disk or another server.
+ * Buffers audit events and writes them on a background thread, so that requests never wait for a disk or a webhook.
  *
- * <p>There is a limit to what waits in memory. Events beyond it are lost, which is counted and told.
+ * <p>The buffer is bounded. Events that do not fit are dropped, counted and logged.
  */
 final class EventQueue implements AutoCloseable {
 
@@ -33,25 +33,25 @@ final class EventQueue implements AutoCloseable {
     private final Backend backend;
     private final Thread thread;
 
-    /** Takes events, in their order, on one thread. */
+    /** Receives events in order, on a single thread. */
     interface Backend {
 
-        /** Returns when they are kept, or when there is no more hope that they will be. */
+        /** Blocks until the events are persisted or retries are exhausted. */
         void write(List<AuditEvent> events) throws Exception;
 
-        /** No more events will come after those that wait: do not be patient any more. */
+        /** Signals shutdown: only the buffered events remain, so retries should be cut short. */
         default void hurry() {}
 
         default void close() {}
     }
 
-    /** An event, or the end. */
+    /** An event, or the shutdown marker. */
     private record Item(@Nullable AuditEvent event) {}
 
     /**
-     * @param name as metrics call the backend
-     * @param most how many events are written together
-     * @param patience how long the first of them waits for others
+     * @param name the backend's name in metrics
+     * @param most the maximum batch size
+     * @param patience the maximum time to wait for a batch to fill
      */
     EventQueue(String name, int most, Duration patience, Backend backend) {
         this.name = name;
@@ -89,7 +89,7 @@ final class EventQueue implements AutoCloseable {
         backend.close();
     }
 
-    /** False when these are the last. */
+    /** Fills a batch. Returns false if it is the last one. */
     private boolean gather(List<AuditEvent> batch) throws InterruptedException {
         long until = 0;
         Item next = waiting.take();

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The full files beside a log, with the time at which each was put aside in its name: {@code audit-2026-01-31T12-00-00.000.log}. */
+/** Manages rotated audit logs, whose names contain the rotation time: {@code audit-2026-01-31T12-00-00.000.log}. */
 final class FullLogs {
 
     private static final Logger LOG = LoggerFactory.getLogger(FullLogs.class);
@@ -36,7 +36,7 @@ final class FullLogs {
     private final String prefix;
     private final String suffix;
 
-    /** Events need not wait until a file is compressed. */
+    /** Compresses files in the background, so that events are not delayed. */
     private final ExecutorService work = Executors.newSingleThreadExecutor(
             Thread.ofPlatform().name("audit-files").daemon().factory());
 
@@ -50,7 +50,7 @@ final class FullLogs {
         this.suffix = dot <= 0 ? "" : name.substring(dot);
     }
 
-    /** Puts the log aside. */
+    /** Rotates the log. */
     void put() throws IOException {
         Instant now = clock.instant();
         Path aside = named(now);
@@ -66,7 +66,7 @@ final class FullLogs {
         return log.resolveSibling(prefix + TIME.format(LocalDateTime.ofInstant(time, ZoneOffset.UTC)) + suffix);
     }
 
-    /** Deletes those that are too many or too old, and compresses the others, also those that an earlier run has left. */
+    /** Deletes excess and expired files and compresses the rest, including those from earlier runs. */
     void tidy() {
         work.execute(() -> {
             try {
@@ -88,7 +88,7 @@ final class FullLogs {
         });
     }
 
-    /** The newest first. */
+    /** Returns the rotated files, newest first. */
     private List<Path> all() throws IOException {
         try (Stream<Path> files = Files.list(log.resolveSibling("."))) {
             return files.map(Path::normalize)
@@ -98,7 +98,7 @@ final class FullLogs {
         }
     }
 
-    /** Null for a file that is none of these. */
+    /** Returns the rotation time, or null if the file is not a rotated log. */
     private @Nullable Instant time(Path file) {
         String name = name(file);
         String plain = name.endsWith(COMPRESSED) ? name.substring(0, name.length() - COMPRESSED.length()) : name;

@@ -1,6 +1,6 @@
 package io.davit.apiserver.audit;
 
-/** How much is written down of a request; each level has all that those before it have. */
+/** The audit level. Each level includes everything in the previous ones. */
 enum Level {
     NONE("None"),
     METADATA("Metadata"),
@@ -17,7 +17,7 @@ enum Level {
         return compareTo(other) >= 0;
     }
 
-    /** As policies and events write it. */
+    /** Returns the name used in policies and events. */
     @Override
     public String toString() {
         return word;

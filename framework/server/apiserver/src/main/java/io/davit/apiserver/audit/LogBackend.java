@@ -16,12 +16,12 @@ final class LogBackend implements EventQueue.Backend {
 
     private final Lines lines;
 
-    /** Takes whole lines. */
+    /** A sink for complete lines. */
     interface Lines {
 
         void write(byte[] line) throws IOException;
 
-        /** Hands over what was written; returns when the operating system has it. */
+        /** Flushes the written lines to the operating system. */
         void flush() throws IOException;
 
         void close();

@@ -11,7 +11,7 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Clock;
 
-/** A file that lines are added to. A line that would make it too long begins a new one, and the full one is put aside. */
+/** An append-only log file that is rotated when a line would exceed its size limit. */
 final class LogFile implements LogBackend.Lines {
 
     private static final int BUFFER = 64 * 1024;
@@ -46,7 +46,7 @@ final class LogFile implements LogBackend.Lines {
         }
     }
 
-    /** For the owner's eyes only. */
+    /** Opens the file with owner-only permissions. */
     private static FileChannel open(Path path) throws IOException {
         if (!Files.exists(path)
                 && path.getFileSystem().supportedFileAttributeViews().contains("posix")) {
@@ -70,7 +70,7 @@ final class LogFile implements LogBackend.Lines {
         }
     }
 
-    /** All or nothing: half a line would spoil the next one. */
+    /** Writes all or nothing, because a partial line would corrupt the next one. */
     @Override
     public void flush() throws IOException {
         ByteBuffer bytes = ByteBuffer.wrap(buffer.toByteArray());
@@ -91,7 +91,7 @@ final class LogFile implements LogBackend.Lines {
         try {
             file.close();
         } catch (IOException e) {
-            // all is written
+            // everything has been written
         }
         full.close();
     }

@@ -3,11 +3,11 @@ package io.davit.apiserver.audit;
 import java.util.List;
 
 /**
- * Where a request comes from, in its own words.
+ * The origin of a request, as the client reports it.
  *
- * @param id by which the client, or a server before this one, calls the request; empty when it has no name
- * @param uri the request target as it was sent
- * @param addresses the client's first
+ * @param id the audit ID supplied by the client or a proxy; empty if there is none
+ * @param uri the raw request target
+ * @param addresses the source IPs, starting with the client's
  */
 public record Origin(String id, String uri, List<String> addresses, String userAgent) {
 

@@ -1,12 +1,12 @@
 package io.davit.apiserver.audit;
 
-/** When an event is written. */
+/** The stage of a request at which an audit event is generated. */
 enum Stage {
     RECEIVED("RequestReceived"),
-    /** Of requests that last as long as the client wants, such as watches. */
+    /** Only for long-running requests, such as watches. */
     STARTED("ResponseStarted"),
     COMPLETE("ResponseComplete"),
-    /** Instead of {@link #COMPLETE}, when the server has failed in a way that nobody foresaw. */
+    /** Replaces {@link #COMPLETE} after an unexpected server error. */
     PANIC("Panic");
 
     private final String word;
@@ -15,7 +15,7 @@ enum Stage {
         this.word = word;
     }
 
-    /** As policies and events write it. */
+    /** Returns the name used in policies and events. */
     @Override
     public String toString() {
         return word;

@@ -12,13 +12,16 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** What becomes known of a request on its way, for the events about it. Its threads follow each other; only annotations come from several at a time. */
+/**
+ * Collects the audit information of one request, like {@code AuditContext} in k8s.io/apiserver. Only annotations may be
+ * added concurrently; all other methods are called by one thread at a time.
+ */
 public final class Trail {
 
-    /** Of a request that nobody audits: it forgets everything. */
+    /** The no-op context of a request that is not audited. */
     public static final Trail NONE = new Trail();
 
-    /** Patches of webhooks show what was sent. */
+    /** The prefix of annotations with webhook patches, which can reveal the request body. */
     private static final String PATCH = "patch.webhook.admission.k8s.io/";
 
     private static final List<String> STATUS = List.of("status", "message", "reason", "details", "code");
@@ -47,12 +50,12 @@ public final class Trail {
         this.sink = sink;
     }
 
-    /** By which the client and other servers may call the request; empty when nobody audits it. */
+    /** Returns the audit ID; empty if the request is not audited. */
     public String id() {
         return request == null ? "" : request.id();
     }
 
-    /** Whether the body of the request is worth handing over: it also tells the name of what is created. */
+    /** Returns whether the request body is needed, which also supplies the name of a created object. */
     public boolean wantsRequest() {
         return request != null;
     }
@@ -61,14 +64,14 @@ public final class Trail {
         return request != null && request.treatment().level().includes(Level.REQUEST_RESPONSE);
     }
 
-    /** The request is treated as somebody else's. */
+    /** Records the impersonated user. */
     public void as(Caller other) {
         if (request != null) {
             impersonated = other;
         }
     }
 
-    /** Something that a part of the server has to say; the first word under a key counts. */
+    /** Adds an audit annotation. The first value for a key wins. */
     public void annotate(String key, String value) {
         if (request == null
                 || (key.startsWith(PATCH) && !request.treatment().level().includes(Level.REQUEST))) {
@@ -83,7 +86,7 @@ public final class Trail {
         }
     }
 
-    /** The answer is this object. Where it is a {@code Status}, its words are part of every event. */
+    /** Records the response object. A {@code Status} is included in the event at every audit level. */
     public void answered(JsonNode tree, int size) {
         if (request == null) {
             return;
@@ -101,7 +104,7 @@ public final class Trail {
         }
     }
 
-    /** The server could not answer, for a reason that nobody foresaw. */
+    /** Records an unexpected server error. */
     public void failed(Throwable failure) {
         if (request != null) {
             failed = true;
@@ -118,7 +121,7 @@ public final class Trail {
         }
     }
 
-    /** The only event of a request from one whom nobody knows. */
+    /** Emits the single event of a request that failed authentication. */
     void refused(String message) {
         if (request != null) {
             status = words().put("message", message);
@@ -126,7 +129,7 @@ public final class Trail {
         }
     }
 
-    /** The head of an answer is sent that goes on for as long as the client wants. */
+    /** Records that the response headers of a long-running request were sent. */
     public void started(int code) {
         if (request != null && !started) {
             started = true;
@@ -135,7 +138,10 @@ public final class Trail {
         }
     }
 
-    /** What lasts longer than the answer, as a WebSocket does: whoever takes the trail over completes it. */
+    /**
+     * Transfers ownership for work that outlives the response, such as a WebSocket. The new owner must complete the
+     * context.
+     */
     public Trail takeOver() {
         if (request == null) {
             return this;
@@ -149,7 +155,7 @@ public final class Trail {
         return rest;
     }
 
-    /** The answer has ended; only the first call counts. */
+    /** Records that the response is complete. Only the first call has an effect. */
     public void complete(int code) {
         if (request == null || over) {
             return;
@@ -164,7 +170,7 @@ public final class Trail {
 
     private void code(int code) {
         ObjectNode known = status;
-        // those of earlier events stay as they were
+        // copied, so that earlier events are not modified
         status = (known == null ? words() : known.deepCopy()).put("code", code);
     }
 

@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Sends events to another server, many at a time. While it is away they wait, and are sent again. */
+/** Sends batches of audit events to a webhook, and retries while it is unavailable. */
 final class WebhookBackend implements EventQueue.Backend {
 
     private static final Logger LOG = LoggerFactory.getLogger(WebhookBackend.class);
@@ -26,10 +26,10 @@ final class WebhookBackend implements EventQueue.Backend {
     private static final Duration FIRST_PAUSE = Duration.ofMillis(500);
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(30);
 
-    /** After which a batch is given up, so that others have a chance. */
+    /** How long a batch is retried before it is dropped in favor of later ones. */
     private static final Duration PATIENCE = Duration.ofMinutes(5);
 
-    /** The same when the server stops. */
+    /** How long a batch is retried during shutdown. */
     private static final Duration LAST_PATIENCE = Duration.ofSeconds(5);
 
     private static final String BEGIN =
@@ -95,9 +95,9 @@ final class WebhookBackend implements EventQueue.Backend {
     }
 
     /**
-     * Empty when the events have arrived, or else why they may arrive later.
+     * Returns an empty string on success, or the reason for a retryable failure.
      *
-     * @throws IOException when they never will
+     * @throws IOException if the failure is permanent
      */
     private String send(HttpRequest request) throws IOException, InterruptedException {
         int code;

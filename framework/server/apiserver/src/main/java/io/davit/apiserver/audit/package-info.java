@@ -1,4 +1,4 @@
-/** Writes down who has asked for what, as an audit policy says. */
+/** Audit logging: policies, events and backends. */
 @NullMarked
 package io.davit.apiserver.audit;
 

@@ -16,7 +16,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What a webhook is asked, and what match conditions see.
+ * Builds the SubjectAccessReview for authorization webhooks and their match conditions.
  *
  * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/webhook/#request-payloads">Request payloads</a>
  */
@@ -26,7 +26,7 @@ final class AccessReview {
 
     private AccessReview() {}
 
-    /** The {@code spec} of version v1 with all its texts, empty ones too: conditions may name them. */
+    /** Builds the v1 {@code spec}. Empty strings are included, because match conditions may reference them. */
     static ObjectNode spec(User user, Action action) {
         ObjectNode spec = Json.object().put("user", user.name());
         put(spec, "groups", user.groups());
@@ -63,7 +63,7 @@ final class AccessReview {
         }
     }
 
-    /** Without those that cannot be read: the request is refused for them later. */
+    /** Omits selectors that cannot be parsed; the request is rejected for them later. */
     private static List<ObjectNode> ofFields(String selector) {
         try {
             return FieldSelector.parse(selector).terms().stream()
@@ -108,7 +108,7 @@ final class AccessReview {
         values.forEach(list::add);
     }
 
-    /** The review as it is sent: without what is empty, and in the words of its version. */
+    /** Builds the review to send, with the field names of the given version and without empty fields. */
     static ObjectNode of(ObjectNode spec, String version) {
         ObjectNode sent = withoutEmpty(spec);
         JsonNode groups = version.equals("v1beta1") ? sent.remove("groups") : null;

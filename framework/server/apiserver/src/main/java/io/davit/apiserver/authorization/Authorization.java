@@ -14,13 +14,15 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which authorizers are asked who may do what, and in which order.
+ * The configured chain of authorizers.
  *
- * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/authorization/#authorization-modules">Authorization modes</a>
+ * @see <a
+ *     href="https://kubernetes.io/docs/reference/access-authn-authz/authorization/#authorization-modules">Authorization
+ *     modes</a>
  */
 public final class Authorization implements AutoCloseable {
 
-    /** Stored roles and bindings decide, and about nodes their pods. */
+    /** The default chain: the Node authorizer and RBAC. */
     public static final Authorization USUAL = new Authorization(null);
 
     private final @Nullable FollowedFile<Chosen> file;
@@ -41,11 +43,11 @@ public final class Authorization implements AutoCloseable {
     }
 
     /**
-     * Reads a file that names them, and then again and again.
+     * Loads the chain from a file, and reloads it when the file changes.
      *
-     * @param file gives an AuthorizationConfiguration, or fails with a message that tells why it cannot
-     * @param kubeconfigs reads the files that name webhooks, or fails in the same way
-     * @throws ConfigurationException when the text has mistakes; the message tells all of them
+     * @param file supplies an AuthorizationConfiguration, or throws with a descriptive message
+     * @param kubeconfigs reads a webhook's kubeconfig, or throws with a descriptive message
+     * @throws ConfigurationException listing all errors, if the configuration is invalid
      */
     public static Authorization follow(Supplier<String> file, Function<Path, WebhookTarget> kubeconfigs, Clock clock) {
         return new Authorization(FollowedFile.start(
@@ -69,17 +71,17 @@ public final class Authorization implements AutoCloseable {
         };
     }
 
-    /** The authorizer to ask. */
+    /** Returns the authorizer that evaluates the chain. */
     public Authorizer over(NodeAuthorizer usual) {
         return file == null ? usual : new Chain(() -> file.now().members(), usual);
     }
 
-    /** Whether a decision may wait for another server. */
+    /** Returns whether a decision may block on a webhook. */
     public boolean asksOthers() {
         return file != null && file.now().askOthers();
     }
 
-    /** Whether everybody may do everything. Anonymous users are not let in then. */
+    /** Returns whether all requests are allowed, in which case anonymous authentication is disabled. */
     public boolean allowsEverything() {
         return file != null && file.now().allowEverything();
     }

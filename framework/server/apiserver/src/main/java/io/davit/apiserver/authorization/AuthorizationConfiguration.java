@@ -21,9 +21,10 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads which authorizers are asked, and how, from a file that kube-apiserver reads, too.
+ * Parses an AuthorizationConfiguration file in kube-apiserver's format.
  *
- * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/authorization/#using-configuration-file-for-authorization">Using
+ * @see <a
+ *     href="https://kubernetes.io/docs/reference/access-authn-authz/authorization/#using-configuration-file-for-authorization">Using
  *     Authorization Configuration</a>
  */
 final class AuthorizationConfiguration {
@@ -41,10 +42,10 @@ final class AuthorizationConfiguration {
     }
 
     /**
-     * The authorizers in their order.
+     * Returns the authorizers in order.
      *
-     * @param kubeconfigs reads the files that name webhooks, or fails with a message that tells why it cannot
-     * @throws ConfigurationException that tells of all mistakes at once
+     * @param kubeconfigs reads a webhook's kubeconfig, or throws with a descriptive message
+     * @throws ConfigurationException listing all errors
      */
     static List<ChosenAuthorizer> parse(String text, Function<Path, WebhookTarget> kubeconfigs) {
         return new AuthorizationConfiguration(kubeconfigs).read(text);
@@ -158,7 +159,9 @@ final class AuthorizationConfiguration {
         return word;
     }
 
-    /** @param usual where there is none, or zero */
+    /**
+     * @param usual the default if the field is absent or zero
+     */
     private Duration time(Section section, String name, Duration usual) {
         String text = section.text(name);
         try {

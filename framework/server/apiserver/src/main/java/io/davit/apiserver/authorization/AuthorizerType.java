@@ -3,7 +3,7 @@ package io.davit.apiserver.authorization;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** Which authorizers there are, by the names that kube-apiserver gives them. */
+/** The authorizer types, named as in kube-apiserver. */
 public enum AuthorizerType {
     ALWAYS_ALLOW("AlwaysAllow"),
     ALWAYS_DENY("AlwaysDeny"),
@@ -21,7 +21,7 @@ public enum AuthorizerType {
         return word;
     }
 
-    /** Null when there is none of this name. */
+    /** Returns null for an unknown name. */
     public static @Nullable AuthorizerType of(String word) {
         return Arrays.stream(values())
                 .filter(each -> each.word.equals(word))

@@ -8,7 +8,7 @@ import io.davit.rbac.User;
 import io.davit.registry.rbac.nodes.NodeAuthorizer;
 import java.util.List;
 
-/** The authorizers that need nobody else. */
+/** The authorizers that decide without calling a webhook. */
 enum BuiltInMember implements Member {
     ALWAYS_ALLOW {
         @Override

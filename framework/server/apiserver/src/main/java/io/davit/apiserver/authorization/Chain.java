@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** Asks several authorizers in turn: the first that allows or refuses decides. Administrators are asked nothing. */
+/** Consults authorizers in order until one allows or denies the request. Administrators bypass the chain. */
 final class Chain implements Authorizer {
 
     private final Supplier<List<Member>> members;
@@ -59,7 +59,7 @@ final class Chain implements Authorizer {
         return new Rights(rules, complete, joined(problems));
     }
 
-    /** One as it is, several as upstream lists them. */
+    /** Formats errors like upstream's aggregate error. */
     private static String joined(List<String> problems) {
         List<String> all =
                 problems.stream().filter(each -> !each.isEmpty()).distinct().toList();

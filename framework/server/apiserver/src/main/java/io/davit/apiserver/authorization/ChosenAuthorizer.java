@@ -3,10 +3,10 @@ package io.davit.apiserver.authorization;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One of the authorizers that are asked in turn.
+ * The configuration of one authorizer in the chain.
  *
- * @param name which metrics show
- * @param webhook only where the type is {@code Webhook}
+ * @param name the name used in metrics
+ * @param webhook set only for the type {@code Webhook}
  */
 record ChosenAuthorizer(
         AuthorizerType type, String name, @Nullable WebhookSettings webhook) {}

@@ -14,9 +14,11 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A CEL expression over the {@code request}, the spec of a SubjectAccessReview, without which a webhook is not asked.
+ * A CEL expression over {@code request}, the spec of a SubjectAccessReview. The webhook is called only if it evaluates
+ * to true.
  *
- * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/authorization/#using-configuration-file-for-authorization">Match
+ * @see <a
+ *     href="https://kubernetes.io/docs/reference/access-authn-authz/authorization/#using-configuration-file-for-authorization">Match
  *     conditions</a>
  */
 final class MatchCondition {
@@ -27,7 +29,7 @@ final class MatchCondition {
         this.expression = expression;
     }
 
-    /** Null, and an error, when it cannot be compiled. */
+    /** Records an error and returns null if the expression does not compile. */
     static @Nullable MatchCondition compile(String text, FieldPath path, FieldErrors errors) {
         return switch (Compiler.compile(text, Names.DECLARED, List.of(Type.BOOL))) {
             case Compilation.Compiled compiled ->
@@ -43,7 +45,7 @@ final class MatchCondition {
         };
     }
 
-    /** Whether all of them hold. One that does not counts more than one that fails. */
+    /** Evaluates all conditions. A false result takes precedence over an evaluation error. */
     static Conditions all(List<MatchCondition> conditions, ObjectNode spec) {
         return Conditions.of(
                 conditions.stream()
@@ -53,7 +55,7 @@ final class MatchCondition {
                 Map.of("request", spec)::get);
     }
 
-    /** Made when the first condition needs it. */
+    /** The CEL declarations, initialized lazily. */
     private static final class Names {
 
         private static final Type TEXTS = Type.list(Type.STRING);

@@ -5,10 +5,12 @@ import io.davit.rbac.Rights;
 import io.davit.rbac.User;
 import io.davit.registry.rbac.nodes.NodeAuthorizer;
 
-/** One of several authorizers that are asked in turn. */
+/** An authorizer in the chain. */
 interface Member {
 
-    /** @param usual which knows the stored roles and the nodes */
+    /**
+     * @param usual the Node and RBAC authorizer
+     */
     Opinion opinion(NodeAuthorizer usual, User user, Action action);
 
     Rights rights(NodeAuthorizer usual, User user, String namespace);

@@ -2,21 +2,21 @@ package io.davit.apiserver.authorization;
 
 import io.davit.rbac.Decision;
 
-/** What one of several authorizers says. */
+/** The result of one authorizer in the chain. */
 sealed interface Opinion {
 
-    /** Nobody else is asked. */
+    /** A final decision: later authorizers are not consulted. */
     record Decided(Decision decision) implements Opinion {}
 
     /**
-     * Others may allow it.
+     * No opinion: a later authorizer may allow the request.
      *
-     * @param reason why this one does not; may be empty
-     * @param failure what went wrong; empty when nothing did
+     * @param reason why this authorizer does not allow it; may be empty
+     * @param failure the error that occurred; empty if there was none
      */
     record None(String reason, String failure) implements Opinion {}
 
-    /** An allowing decision stands; where it allows nothing, others may. */
+    /** Treats an allow as final, and anything else as no opinion. */
     static Opinion of(Decision decision) {
         return decision instanceof Decision.Deny(String reason, String failure)
                 ? new None(reason, failure)

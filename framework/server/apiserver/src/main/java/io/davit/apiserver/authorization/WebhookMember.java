@@ -19,7 +19,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Asks another server with a {@code SubjectAccessReview}.
+ * Authorizes requests by sending a {@code SubjectAccessReview} to a webhook.
  *
  * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/webhook/">Webhook Mode</a>
  */
@@ -29,7 +29,7 @@ final class WebhookMember implements Member {
 
     private static final int MOST = 8192;
 
-    /** What is longer is not remembered: the words of a request are its client's. */
+    /** Longer reviews are not cached, because the client controls their size. */
     private static final int LONGEST = 10_000;
 
     private final String name;

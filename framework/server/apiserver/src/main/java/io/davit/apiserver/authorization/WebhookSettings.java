@@ -5,14 +5,14 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * How another server is asked who may do what.
+ * The configuration of an authorization webhook.
  *
- * @param version of {@code authorization.k8s.io} that it speaks
- * @param timeout how long it may take to answer
- * @param allowed how long it is remembered that somebody may do something; zero for not at all
- * @param refused the same where she may not
- * @param deniesFailures whether a request is refused when the server cannot be asked, rather than left to the next authorizer
- * @param conditions which must all hold for it to be asked
+ * @param version the version of {@code authorization.k8s.io} that it accepts
+ * @param timeout the timeout of a call
+ * @param allowed the cache TTL of allowed decisions; zero disables caching
+ * @param refused the cache TTL of all other decisions
+ * @param deniesFailures whether a failed call denies the request instead of deferring to the next authorizer
+ * @param conditions the match conditions, which must all be true for the webhook to be called
  */
 record WebhookSettings(
         WebhookTarget target,

@@ -1,4 +1,4 @@
-/** Asks the authorizers that an administrator has chosen who may do what. */
+/** The configurable authorizer chain. */
 @NullMarked
 package io.davit.apiserver.authorization;
 

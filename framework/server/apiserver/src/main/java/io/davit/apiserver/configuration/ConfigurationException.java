@@ -4,7 +4,7 @@ import io.davit.model.error.Cause;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** A configuration file cannot be used. The message names each field that is wrong, in one line. */
+/** Thrown when a configuration file is invalid. The message lists each invalid field, on one line. */
 public final class ConfigurationException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
@@ -13,7 +13,9 @@ public final class ConfigurationException extends RuntimeException {
         super(message);
     }
 
-    /** @param causes all mistakes */
+    /**
+     * @param causes all errors
+     */
     public static ConfigurationException of(List<Cause> causes) {
         return new ConfigurationException(causes.stream()
                 .map(each -> each.field() + ": " + each.message().strip().replaceAll("\\s*\\n\\s*", " "))

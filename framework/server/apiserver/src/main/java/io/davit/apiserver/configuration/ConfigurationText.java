@@ -7,7 +7,7 @@ import io.davit.model.error.FieldPath;
 import java.nio.charset.StandardCharsets;
 import tools.jackson.databind.JsonNode;
 
-/** Reads a configuration file, which is YAML or JSON. */
+/** Parses a YAML or JSON configuration file. */
 public final class ConfigurationText {
 
     private static final String GROUP = "apiserver.config.k8s.io/";
@@ -15,9 +15,9 @@ public final class ConfigurationText {
     private ConfigurationText() {}
 
     /**
-     * Its outermost object, of which version and kind are checked.
+     * Returns the root object, after checking its apiVersion and kind.
      *
-     * @throws ConfigurationException when it is no such text at all
+     * @throws ConfigurationException if the text is not a YAML or JSON object
      */
     public static Section read(String text, String kind, FieldErrors errors) {
         Section root = new Section(tree(text, kind), FieldPath.root(), errors);
@@ -26,10 +26,10 @@ public final class ConfigurationText {
     }
 
     /**
-     * Any object.
+     * Parses an object of any kind.
      *
-     * @param what by which messages call it
-     * @throws ConfigurationException when it holds none
+     * @param what its name in error messages
+     * @throws ConfigurationException if the text contains no object
      */
     public static JsonNode tree(String text, String what) {
         try {

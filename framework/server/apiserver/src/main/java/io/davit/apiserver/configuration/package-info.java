@@ -1,4 +1,4 @@
-/** Configuration files of Kubernetes' group {@code apiserver.config.k8s.io}. */
+/** Configuration files of the {@code apiserver.config.k8s.io} API group. */
 @NullMarked
 package io.davit.apiserver.configuration;
 

@@ -16,14 +16,14 @@ import java.util.TreeMap;
 /**
  * A group with its versions, the preferred one first, and the resources of each version.
  *
- * @param stale versions whose resources are what they were when the server behind them answered last
+ * @param stale the versions whose extension server is unavailable, and whose resources are the last known ones
  */
 record ApiGroup(String name, boolean custom, Map<String, List<ResourceDefinition>> versions, Set<String> stale) {
 
-    /** Of custom resources, as their APIServices have it. */
+    /** The group priority of the APIServices of custom resources. */
     private static final int CUSTOM_PRIORITY = 1000;
 
-    /** Groups of built-in kinds in the order in which they come, then those of custom resources by name. */
+    /** Returns the built-in groups in the given order, followed by custom resource groups sorted by name. */
     static List<ApiGroup> of(Collection<ResourceDefinition> definitions) {
         Map<String, List<ResourceDefinition>> builtIn = new LinkedHashMap<>();
         Map<String, List<ResourceDefinition>> custom = new TreeMap<>();
@@ -50,7 +50,7 @@ record ApiGroup(String name, boolean custom, Map<String, List<ResourceDefinition
         return groups;
     }
 
-    /** The groups with those of other servers, which stand among custom ones by their priority. */
+    /** Adds the aggregated groups, which are sorted among custom resource groups by priority. */
     static List<ApiGroup> with(List<ApiGroup> served, Collection<ForeignVersion> foreign) {
         if (foreign.isEmpty()) {
             return served;
@@ -94,7 +94,7 @@ record ApiGroup(String name, boolean custom, Map<String, List<ResourceDefinition
         return versions.keySet().iterator().next();
     }
 
-    /** The definition of a resource in the most preferred version that has it. */
+    /** Returns a resource in the most preferred version that serves it. */
     ResourceDefinition preferred(ResourceDefinition of) {
         for (List<ResourceDefinition> members : versions.values()) {
             for (ResourceDefinition member : members) {
@@ -112,7 +112,7 @@ record ApiGroup(String name, boolean custom, Map<String, List<ResourceDefinition
         for (ResourceDefinition member : members) {
             List<ResourceDefinition> known =
                     versions.computeIfAbsent(member.kind().version(), version -> new ArrayList<>());
-            // what allows nothing is announced by its group alone: its definition is not in order
+            // a resource without verbs has a broken CRD, so only its group is listed
             if (!member.verbs().isEmpty()) {
                 known.add(member);
             }

@@ -16,7 +16,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The discovery documents of one set of resources. Immutable; make a new one when the set changes.
+ * The discovery documents for a set of resources. Immutable: create a new instance when the set changes.
  *
  * @see <a href="https://kubernetes.io/docs/concepts/overview/kubernetes-api/#discovery-api">Discovery API</a>
  */
@@ -34,12 +34,12 @@ public final class Discovery {
         ApiGroup.with(ApiGroup.of(definitions), foreign).forEach(group -> groups.put(group.name(), group));
     }
 
-    /** The documents of the resources, given in the order in which groups and versions are to be told. */
+    /** Builds the documents. Groups and versions are listed in the order of the given resources. */
     public static Discovery of(Collection<ResourceDefinition> definitions) {
         return of(definitions, List.of());
     }
 
-    /** The same, with what other servers serve in place of this one. */
+    /** Builds the documents, including the versions that extension servers serve. */
     public static Discovery of(Collection<ResourceDefinition> definitions, Collection<ForeignVersion> foreign) {
         return new Discovery(definitions, foreign);
     }
@@ -53,7 +53,7 @@ public final class Discovery {
         return group != null && group.versions().containsKey(groupVersion.version());
     }
 
-    /** Whether a group has only custom resources; false for an unknown one. */
+    /** Returns whether a group has only custom resources; false for an unknown group. */
     public boolean custom(String group) {
         ApiGroup found = groups.get(group);
         return found != null && found.custom();
@@ -82,7 +82,7 @@ public final class Discovery {
         return document;
     }
 
-    /** The {@code APIGroup} of {@code /apis/<group>}; null for an unknown one. */
+    /** Returns the {@code APIGroup} of {@code /apis/<group>}, or null for an unknown group. */
     public @Nullable ObjectNode group(String name) {
         ApiGroup group = name.isEmpty() ? null : groups.get(name);
         return group == null
@@ -90,7 +90,7 @@ public final class Discovery {
                 : describe(group, Json.object().put("kind", "APIGroup").put("apiVersion", "v1"));
     }
 
-    /** The {@code APIResourceList} of a group-version; null for an unknown one. */
+    /** Returns the {@code APIResourceList} of a group version, or null for an unknown one. */
     public @Nullable ObjectNode resources(GroupVersion groupVersion) {
         ApiGroup group = groups.get(groupVersion.group());
         List<ResourceDefinition> members =
@@ -122,7 +122,7 @@ public final class Discovery {
         return aggregated(named());
     }
 
-    /** The paths of discovery, in the order of the alphabet. */
+    /** Returns the discovery paths in alphabetical order. */
     public Collection<String> paths() {
         TreeSet<String> paths = new TreeSet<>(List.of("/api", "/apis", "/apis/"));
         groups.values().forEach(group -> {
@@ -222,7 +222,10 @@ public final class Discovery {
         }
     }
 
-    /** Built-in resources name group and version of a kind only where they are another group's; custom resources always do. */
+    /**
+     * Built-in resources include a kind's group and version only if it belongs to another group; custom resources
+     * always include them.
+     */
     private static void kind(ResourceDefinition definition, Subresource answers, ObjectNode node) {
         boolean named = definition.custom() || answers.foreignKind();
         node.putObject("responseKind")
@@ -240,7 +243,10 @@ public final class Discovery {
                 : definition.verbs();
     }
 
-    /** By name for built-in resources; {@code status} and {@code scale} come first for others. */
+    /**
+     * Sorts the subresources of built-in resources by name. For other resources, {@code status} and {@code scale} come
+     * first.
+     */
     private static Collection<Subresource> subresources(ResourceDefinition definition) {
         if (!definition.custom()) {
             return new java.util.TreeMap<>(definition.subresources()).values();

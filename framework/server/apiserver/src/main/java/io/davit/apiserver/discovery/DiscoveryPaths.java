@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Answers the paths of discovery: the root, {@code /version}, {@code /api} and {@code /apis} down to the versions of a group. */
+/** Serves the discovery paths: the root, {@code /version}, {@code /api}, {@code /apis}, groups and group versions. */
 public final class DiscoveryPaths {
 
     private static final String AGGREGATED = ";g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList";
@@ -31,17 +31,19 @@ public final class DiscoveryPaths {
     private volatile byte @Nullable [] core;
     private volatile byte @Nullable [] groups;
 
-    /** @param otherPaths what the root lists beside the paths of discovery */
+    /**
+     * @param otherPaths the paths that the root lists in addition to discovery
+     */
     public DiscoveryPaths(Discovery discovery, Collection<String> otherPaths) {
         this.discovery = discovery;
         this.otherPaths = List.copyOf(otherPaths);
     }
 
     /**
-     * The answer for a decoded path; null when nobody knows it, and its text is {@link Statuses#PAGE_NOT_FOUND}.
+     * Returns the response for a decoded path, or null for an unknown path, which gets {@link Statuses#PAGE_NOT_FOUND}.
      *
-     * @param serverAddress host and port, as the client reaches this server
-     * @param ifNoneMatch the header {@code If-None-Match}, or empty
+     * @param serverAddress the host and port that the client used
+     * @param ifNoneMatch the {@code If-None-Match} header, or empty
      */
     public @Nullable Document answer(
             String method, String path, Negotiation negotiation, String serverAddress, String ifNoneMatch) {
@@ -96,7 +98,10 @@ public final class DiscoveryPaths {
         return plain(negotiation, document);
     }
 
-    /** What upstream's router asks of the versions of built-in groups; those of custom ones, and all groups, take any method. */
+    /**
+     * Applies the checks of upstream's router to built-in group versions. Custom group versions and all groups accept
+     * any method.
+     */
     private void built(String method, Negotiation negotiation, String group) {
         if (!discovery.custom(group)) {
             get(method);
@@ -160,7 +165,7 @@ public final class DiscoveryPaths {
         return Document.of(200, INDENTED.contentType(), Writing.bytes(document, INDENTED));
     }
 
-    /** The segments, without those that slashes at the end make. */
+    /** Splits a path into segments, ignoring trailing slashes. */
     private static List<String> parts(String path) {
         int end = path.length();
         while (end > 1 && path.charAt(end - 1) == '/') {

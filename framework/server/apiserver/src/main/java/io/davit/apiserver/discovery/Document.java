@@ -2,7 +2,7 @@ package io.davit.apiserver.discovery;
 
 import java.util.Map;
 
-/** An answer that is ready to be sent. */
+/** A fully rendered response. */
 public record Document(int code, String contentType, byte[] body, Map<String, String> headers) {
 
     public Document {

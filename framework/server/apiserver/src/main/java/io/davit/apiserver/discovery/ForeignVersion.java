@@ -5,11 +5,11 @@ import io.davit.model.GroupVersion;
 import java.util.List;
 
 /**
- * A version of a group that another server serves.
+ * A group version that an extension API server serves.
  *
- * @param groupPriority where the group stands among others: the highest comes first
- * @param versionPriority where the version stands in its group
- * @param current whether the resources are what is served now, or were served when the server answered last
+ * @param groupPriority the priority among groups; the highest comes first
+ * @param versionPriority the priority within the group
+ * @param current false if the resources are stale because the server is unavailable
  */
 public record ForeignVersion(
         GroupVersion groupVersion,

@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The answers of {@code /healthz}, {@code /livez} and {@code /readyz}: {@code ok}, or with {@code ?verbose}, and whenever something
- * is wrong, a line for each check. What is wrong is only told at a check's own path.
+ * Serves {@code /healthz}, {@code /livez} and {@code /readyz}. The response is {@code ok}, or one line per check if a
+ * check fails or {@code ?verbose} is set. The reason for a failure is only shown at the check's own path.
  *
  * @see <a href="https://kubernetes.io/docs/reference/using-api/health-checks/">Kubernetes API health endpoints</a>
  */
@@ -24,20 +24,20 @@ public final class Health {
 
     private final List<HealthCheck> checks;
 
-    /** Checks in the order in which they are told. */
+    /** Takes the checks in the order in which they are reported. */
     public Health(List<HealthCheck> checks) {
         this.checks = new CopyOnWriteArrayList<>(checks);
     }
 
-    /** Adds checks of what has started later. */
+    /** Adds the checks of components that start later. */
     public void add(List<HealthCheck> more) {
         checks.addAll(more);
     }
 
-    /** How a check answered at an endpoint, such as {@code readyz}. */
+    /** The result of a check at an endpoint such as {@code readyz}. */
     public record Result(String check, String endpoint, boolean well) {}
 
-    /** Asks every check for each endpoint that it is part of. */
+    /** Runs every check for each endpoint that it belongs to. */
     public List<Result> results() {
         return checks.stream()
                 .flatMap(check -> check.partOf().stream()
@@ -57,14 +57,14 @@ public final class Health {
         return problem;
     }
 
-    /** Whether a path asks for health. The answer may wait for the store and for others. */
+    /** Returns whether a path is a health endpoint. Serving it may block on the store or on other components. */
     public static boolean isAskedBy(String path) {
         return Stream.of(Endpoint.values())
                 .map(endpoint -> "/" + endpoint.text())
                 .anyMatch(served -> path.equals(served) || path.startsWith(served + "/"));
     }
 
-    /** The answer for a path; null when it is none of health's, or names no check. */
+    /** Returns the response for a path, or null if it is not a health endpoint or names an unknown check. */
     public @Nullable Document answer(String path, Query query) {
         for (Endpoint endpoint : Endpoint.values()) {
             String name = endpoint.text();

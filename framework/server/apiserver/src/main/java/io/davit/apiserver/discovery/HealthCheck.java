@@ -6,21 +6,21 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * One thing that must be so for the server to be well.
+ * A named health check.
  *
  * @param name its name in paths and lists, such as {@code etcd} or {@code poststarthook/rbac/bootstrap-roles}
- * @param partOf the endpoints that ask it
- * @param problem tells what is wrong; empty when all is well. It must answer at once.
+ * @param partOf the endpoints that run it
+ * @param problem supplies the failure reason, or an empty string if healthy. It must not block.
  */
 public record HealthCheck(String name, Set<Endpoint> partOf, Supplier<String> problem) {
 
-    /** Where health is asked for. */
+    /** A health endpoint. */
     public enum Endpoint {
         HEALTHZ,
         LIVEZ,
         READYZ;
 
-        /** As in its path. */
+        /** Returns the name used in the path. */
         String text() {
             return name().toLowerCase(Locale.ROOT);
         }
@@ -30,12 +30,12 @@ public record HealthCheck(String name, Set<Endpoint> partOf, Supplier<String> pr
         partOf = Set.copyOf(partOf);
     }
 
-    /** A check of all endpoints. */
+    /** Creates a check for all endpoints. */
     public static HealthCheck of(String name, Supplier<String> problem) {
         return new HealthCheck(name, EnumSet.allOf(Endpoint.class), problem);
     }
 
-    /** A check of readiness alone. */
+    /** Creates a check for readiness only. */
     public static HealthCheck ofReadiness(String name, Supplier<String> problem) {
         return new HealthCheck(name, Set.of(Endpoint.READYZ), problem);
     }

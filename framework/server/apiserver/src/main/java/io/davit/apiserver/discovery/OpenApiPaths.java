@@ -16,10 +16,11 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Answers {@code /openapi/v2}, {@code /openapi/v3} and what is below. A document's hash is its {@code ETag}; asked for by an old hash, a
- * client is sent to the present one.
+ * Serves {@code /openapi/v2}, {@code /openapi/v3} and its subpaths. A document's hash is its {@code ETag}. A request
+ * with an outdated hash is redirected to the current one.
  *
- * @see <a href="https://kubernetes.io/docs/concepts/overview/kubernetes-api/#openapi-interface-definition">OpenAPI interface definition</a>
+ * @see <a href="https://kubernetes.io/docs/concepts/overview/kubernetes-api/#openapi-interface-definition">OpenAPI
+ *     interface definition</a>
  */
 public final class OpenApiPaths {
 
@@ -33,12 +34,13 @@ public final class OpenApiPaths {
     private OpenApiPaths() {}
 
     /**
-     * The answer for {@code /openapi/v3} or a path below it; null for any other path. {@link #v2} answers {@code /openapi/v2}.
+     * Returns the response for {@code /openapi/v3} or a subpath, or null for any other path. {@link #v2} serves {@code
+     * /openapi/v2}.
      *
-     * @param foreign where the documents of other servers are, by their names in the list of documents
-     * @param accept the header {@code Accept}, or empty
-     * @param ifNoneMatch the header {@code If-None-Match}, or empty
-     * @param now from when a document that is found by its hash may be kept
+     * @param foreign the URLs of the extension servers' documents, by their names in the index
+     * @param accept the {@code Accept} header, or empty
+     * @param ifNoneMatch the {@code If-None-Match} header, or empty
+     * @param now the start of the cache lifetime of a document that is requested by hash
      */
     public static @Nullable Document answer(
             OpenApi documents,
@@ -71,7 +73,7 @@ public final class OpenApiPaths {
                 : document(document, "v3", accept, ifNoneMatch, asked.isEmpty() ? Map.of() : lasting(now));
     }
 
-    /** {@code /openapi/v2} with this document. */
+    /** Serves the given document as {@code /openapi/v2}. */
     public static Document v2(OpenApiDocument document, String accept, String ifNoneMatch) {
         return document(document, "v2", accept, ifNoneMatch, Map.of());
     }
@@ -109,7 +111,10 @@ public final class OpenApiPaths {
         return "\"" + hash + "\"";
     }
 
-    /** What is found by its hash never changes. Clients that keep it look at {@code Expires}. */
+    /**
+     * Returns the cache headers for a document that is requested by hash, which is immutable. Client caches rely on
+     * {@code Expires}.
+     */
     private static Map<String, String> lasting(Instant now) {
         String inAYear = HTTP_DATE.format(now.atOffset(ZoneOffset.UTC).plusYears(1));
         return Map.of("Cache-Control", "public, immutable", "Expires", inAYear);

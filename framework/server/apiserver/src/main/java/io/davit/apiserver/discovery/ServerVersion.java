@@ -3,14 +3,16 @@ package io.davit.apiserver.discovery;
 import io.davit.model.json.Json;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The version of Kubernetes that this server behaves like, as {@code /version} tells it. */
+/** The Kubernetes version that this server is compatible with, as reported at {@code /version}. */
 public final class ServerVersion {
 
     public static final String GIT_VERSION = "v1.36.3";
 
     private ServerVersion() {}
 
-    /** The document of {@code /version}. Build facts are this build's: what a client compares is the version. */
+    /**
+     * Returns the {@code /version} document. The build information describes Davit; clients only compare the version.
+     */
     public static ObjectNode document() {
         return Json.object()
                 .put("major", "1")

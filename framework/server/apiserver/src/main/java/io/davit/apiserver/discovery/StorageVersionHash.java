@@ -8,7 +8,10 @@ import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.Base64;
 
-/** The mark by which a client sees that a resource is stored in another version than before. It is opaque and only ever compared. */
+/**
+ * Computes the {@code storageVersionHash}, an opaque value that lets clients detect a change of a resource's storage
+ * version.
+ */
 final class StorageVersionHash {
 
     private StorageVersionHash() {}

@@ -1,4 +1,4 @@
-/** What the server tells about itself: its groups, versions and resources, its own version, and its health. */
+/** Discovery, OpenAPI, version and health endpoints. */
 @NullMarked
 package io.davit.apiserver.discovery;
 

@@ -36,7 +36,7 @@ import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
 import reactor.core.scheduler.Schedulers;
 
-/** Every request that security let through: routed by its path, answered by the endpoint of its verb, refused in one place. */
+/** Routes authorized requests to the endpoint for their path and verb, and turns all errors into responses. */
 public final class ApiHandler implements WebHandler, ApplicationListener<ContextClosedEvent>, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(ApiHandler.class);
@@ -93,7 +93,7 @@ public final class ApiHandler implements WebHandler, ApplicationListener<Context
         }
     }
 
-    /** The first thing when the server stops, which then waits until all answers are sent. */
+    /** Runs first on shutdown, before the server waits for responses to complete. */
     @Override
     public void onApplicationEvent(ContextClosedEvent event) {
         watches.end();
@@ -104,13 +104,13 @@ public final class ApiHandler implements WebHandler, ApplicationListener<Context
         blocking.dispose();
     }
 
-    /** Whether requests for this path may be passed on to an extension server, a node or a pod. */
+    /** Returns whether requests for this path may be proxied to an extension server, a node or a pod. */
     public boolean forwards(String path) {
         try {
             RequestInfo info = RequestInfo.parse("GET", path, Query.EMPTY);
             return extensions.at(info.path()) != null || Connections.NAMES.contains(info.subresource());
         } catch (ApiException e) {
-            return false; // it is refused here
+            return false; // this server rejects the request itself
         }
     }
 
@@ -146,7 +146,7 @@ public final class ApiHandler implements WebHandler, ApplicationListener<Context
         return answer(request, served);
     }
 
-    /** Each warning is told once, however often it was noted. */
+    /** Duplicate warnings are sent only once. */
     private static void warn(ApiRequest request, ServedVersion served) {
         String deprecation = served.definition().deprecationWarning();
         if (!deprecation.isEmpty()) {
@@ -168,7 +168,7 @@ public final class ApiHandler implements WebHandler, ApplicationListener<Context
         };
     }
 
-    /** What upstream's router asks of a request; false where it has no such path. */
+    /** Applies the checks of upstream's router. Returns false if it has no such route. */
     private boolean builtIn(ApiRequest request, ResourceDefinition definition) {
         ResourcePath path = ResourcePath.parse(request.info().path(), this::hasSubresource);
         if (path == null || !path.resource().equals(definition.plural())) {
@@ -212,7 +212,7 @@ public final class ApiHandler implements WebHandler, ApplicationListener<Context
         return refused;
     }
 
-    /** Tells of a write that a limit refused: of the size of a body, or of the store. */
+    /** Records a write that was rejected by the body size limit or a limit of the store. */
     private static void count(ApiRequest request, ApiException refusal, boolean byStore) {
         boolean tooLarge = refusal.reason() == Reason.REQUEST_ENTITY_TOO_LARGE;
         if (tooLarge) {

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
 import org.springframework.web.server.ServerWebExchange;
 
-/** A request on its way: what it says, who makes it, and the warnings collected for its answer. */
+/** A request in progress: its parsed attributes, its user, and the warnings collected for its response. */
 public record ApiRequest(
         ServerWebExchange exchange,
         String method,
@@ -31,15 +31,15 @@ public record ApiRequest(
         Seat seat,
         Deadline deadline) {
 
-    /** The header in which the server hands on the request target as it was sent. */
+    /** The internal header that carries the raw request target. */
     public static final String TARGET = "davit-request-target";
 
     static final String ATTRIBUTE = ApiRequest.class.getName();
 
     /**
-     * Reads the exchange's request; the filter does so once.
+     * Parses the exchange's request. The security filter calls this once.
      *
-     * @param timeout how long any request may take
+     * @param timeout the server's request timeout
      */
     public static ApiRequest read(ServerWebExchange exchange, Duration timeout) {
         HttpHeaders headers = exchange.getRequest().getHeaders();
@@ -64,7 +64,7 @@ public record ApiRequest(
                 RequestTimeout.of(info, query, timeout));
     }
 
-    /** The request that the filter has read and let through. */
+    /** Returns the request that the security filter parsed and authorized. */
     static ApiRequest of(ServerWebExchange exchange) {
         ApiRequest request = exchange.getAttribute(ATTRIBUTE);
         if (request == null) {
@@ -73,7 +73,7 @@ public record ApiRequest(
         return request;
     }
 
-    /** The same, for a resource whose objects have no protobuf form. */
+    /** Returns a copy for a resource that has no protobuf encoding. */
     ApiRequest withoutProtobuf() {
         return new ApiRequest(
                 exchange,
@@ -94,19 +94,19 @@ public record ApiRequest(
                 exchange, method, info, query, negotiation, known, warnings, measurement, trail, seat, deadline);
     }
 
-    /** The same request, of which the audit wants to know more. */
+    /** Returns a copy with the given audit context. */
     public ApiRequest audited(Trail its) {
         return new ApiRequest(
                 exchange, method, info, query, negotiation, caller, warnings, measurement, its, seat, deadline);
     }
 
-    /** The same request, in its turn. */
+    /** Returns a copy that holds the given seat. */
     public ApiRequest seated(Seat its) {
         return new ApiRequest(
                 exchange, method, info, query, negotiation, caller, warnings, measurement, trail, its, deadline);
     }
 
-    /** Hands the request on to the handler. */
+    /** Stores the request in the exchange, for the handler. */
     public void keep() {
         exchange.getAttributes().put(ATTRIBUTE, this);
     }

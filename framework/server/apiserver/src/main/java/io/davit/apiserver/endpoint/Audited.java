@@ -18,12 +18,12 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/** What the audit wants to know of a request that its path does not say. */
+/** Collects audit information that is not in the request path. */
 public final class Audited {
 
     private Audited() {}
 
-    /** Where it comes from. Servers between the client and this one name those that they speak for. */
+    /** Returns the origin of a request, including the client addresses that proxies report. */
     public static Origin origin(ApiRequest request) {
         List<String> addresses = new ArrayList<>();
         for (String each : (request.header("X-Forwarded-For") + "," + request.header("X-Real-Ip")).split(",", -1)) {
@@ -44,7 +44,7 @@ public final class Audited {
                 request.header("Audit-ID"), request.header(ApiRequest.TARGET), addresses, request.header("User-Agent"));
     }
 
-    /** Hands over the body of a write, to be read when its event is written. */
+    /** Records the body of a write, to be parsed when its audit event is written. */
     static void sent(ApiRequest request, ServedVersion served, byte[] body) {
         if (request.trail().wantsRequest() && body.length > 0) {
             String type = Requests.mediaType(request).toLowerCase(Locale.ROOT);
@@ -60,7 +60,7 @@ public final class Audited {
             }
             return type.endsWith("yaml") ? YamlBody.read(body).root() : Json.parse(body);
         } catch (ApiException | YamlBody.Unreadable unreadable) {
-            // the client is told why
+            // the response reports the error
             return null;
         }
     }

@@ -16,18 +16,18 @@ import reactor.core.scheduler.Schedulers;
 import reactor.netty.Connection;
 import reactor.netty.http.server.HttpServerRequest;
 
-/** Request bodies, whole and bounded. */
+/** Reads complete request bodies, with a size limit. */
 public final class Bodies {
 
-    /** Set on a connection as long as the rest of a body has yet to come. */
+    /** Set on a connection while a request body is incomplete. */
     public static final AttributeKey<Boolean> AWAITED = AttributeKey.valueOf(Bodies.class, "awaited");
 
-    /** What kube-apiserver takes at most. */
+    /** kube-apiserver's maximum body size. */
     static final int MAX = 3 * 1024 * 1024;
 
     private static final int USUAL = 64 * 1024;
 
-    /** Where the request has no deadline. */
+    /** The read timeout for requests without a deadline. */
     private static final Duration LONGEST = Duration.ofMinutes(10);
 
     private Bodies() {}
@@ -51,18 +51,20 @@ public final class Bodies {
                 .timeout(request.deadline().left(LONGEST), Mono.error(Deadline::exceeded), clock((Connection) netty));
     }
 
-    /** The event loop, which needs nobody else to know the time. */
+    /** Schedules timeouts on the event loop, which avoids a separate timer thread. */
     private static Scheduler clock(Connection connection) {
         return Schedulers.fromExecutorService(connection.channel().eventLoop());
     }
 
-    /** What has come. */
+    /** The bytes received so far. */
     private static final class Body {
 
         private byte[] bytes;
         private int length;
 
-        /** @param announced how much will come; -1 when that is unknown. Much of it gets its room only when it comes. */
+        /**
+         * @param announced the content length, or -1 if unknown. Large buffers are only allocated as data arrives.
+         */
         Body(int announced) {
             this.bytes = new byte[Math.clamp(announced, 0, USUAL)];
         }

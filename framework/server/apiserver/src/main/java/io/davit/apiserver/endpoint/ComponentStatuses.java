@@ -18,8 +18,8 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The parts of the control plane, asked when somebody wants to know and stored nowhere. There is one, the store, under the name that
- * clients know it by.
+ * Serves ComponentStatuses, which are computed on request and never stored. The only component is the store, under the
+ * name that clients expect.
  */
 final class ComponentStatuses {
 

@@ -34,12 +34,12 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Streams to a node, a pod or a service: logs, exec, attach, port-forward and the proxies. Each request is checked here, and then handed on to the
- * agent of a node.
+ * Serves the streaming subresources of nodes, pods and Services: logs, exec, attach, port-forward and proxy. Validates
+ * each request, then proxies it to the node agent.
  */
 final class Connections {
 
-    /** The subresources in question. */
+    /** The subresources that this class serves. */
     static final Set<String> NAMES = Set.of("log", "exec", "attach", "portforward", "proxy");
 
     private static final Pattern DIGITS = Pattern.compile("[0-9]+");
@@ -80,7 +80,7 @@ final class Connections {
         };
     }
 
-    /** A WebSocket begins with a GET, but what it opens is as much as what a POST does. */
+    /** A WebSocket begins with a GET but grants the same access as a POST, so it requires the create verb. */
     private void requireCreate(ApiRequest request, ServedVersion served) {
         RequestInfo info = request.info();
         if (info.verb().equals("get")
@@ -140,13 +140,13 @@ final class Connections {
         return options;
     }
 
-    /** What comes behind {@code proxy} in a path of the request. Names before it may contain that word, too. */
+    /** Returns the part of the path after the {@code proxy} segment. Earlier segments may contain that word too. */
     private static String proxied(RequestInfo info, String path) {
         String[] parts = path.split("/", info.namespace().isEmpty() ? 6 : 8);
         return parts[parts.length - 1].substring("proxy".length());
     }
 
-    /** The same as the client has written it, with the query. */
+    /** Returns the raw path after the {@code proxy} segment, with the query. */
     static String target(ApiRequest request) {
         return proxied(request.info(), request.header(ApiRequest.TARGET));
     }
@@ -157,7 +157,7 @@ final class Connections {
         }
     }
 
-    /** Null for none, as what has no texts is written where it must be there. */
+    /** Returns JSON null for an empty list, as upstream serializes an empty required field. */
     private static JsonNode texts(List<String> texts) {
         ArrayNode list = Json.array();
         texts.forEach(list::add);
@@ -223,7 +223,9 @@ final class Connections {
         return found.tree();
     }
 
-    /** The container that is meant. Refuses one that the pod has not, and asks for one where it has several. */
+    /**
+     * Returns the requested container. Rejects an unknown name, and requires a name if the pod has several containers.
+     */
     private static String container(ObjectNode pod, Query query) {
         List<String> names = new ArrayList<>();
         for (String list : List.of("initContainers", "containers", "ephemeralContainers")) {
@@ -251,14 +253,14 @@ final class Connections {
         return pod.path("spec").path("nodeName").asString("");
     }
 
-    /** Where the agent of the pod's node answers. */
+    /** Returns the address of the agent on the pod's node. */
     private NodeAddress agent(ObjectNode pod) {
         String node = node(pod);
         if (node.isEmpty()) {
             throw ApiException.badRequest(
                     "pod " + pod.path("metadata").path("name").asString("") + " does not have a host assigned");
         }
-        // a pod's node that is not there is told of as if it were the pod
+        // a missing node is reported under the pods resource
         return agent(node, PODS);
     }
 
@@ -287,7 +289,7 @@ final class Connections {
         };
     }
 
-    /** Any path of the agent, as the client has written it. */
+    /** Proxies the raw request path to the node agent. */
     private Mono<Void> toNode(ApiRequest request, NodeAddress node) {
         String target = target(request);
         String path = target.startsWith("/") ? target : "/" + target;

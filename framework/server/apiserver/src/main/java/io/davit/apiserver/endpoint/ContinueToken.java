@@ -8,11 +8,11 @@ import java.util.Base64;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Where a list goes on: at which revision and after which key. The form is upstream's, so that what clients store across a change of
- * servers stays readable.
+ * The position at which a paginated list continues. It uses upstream's format, so that tokens stay readable when a
+ * client switches servers.
  *
- * @param revision -1 for a list that goes on at whatever revision is newest
- * @param after the key, relative to the list's prefix
+ * @param revision -1 to continue at the latest revision
+ * @param after the last returned key, relative to the list's prefix
  */
 record ContinueToken(long revision, String after) {
 
@@ -49,7 +49,7 @@ record ContinueToken(long revision, String after) {
         return Json.parse(bytes);
     }
 
-    /** Where a token stops being base64: at a character that is none, or at the group that is too short. */
+    /** Returns the offset of the first invalid base64 character, or of the truncated final group. */
     private static int firstWrong(String token) {
         for (int i = 0; i < token.length(); i++) {
             char c = token.charAt(i);

@@ -6,7 +6,7 @@ import io.davit.apiserver.request.RequestInfo;
 import io.davit.registry.resource.Catalog;
 import io.davit.registry.resource.ServedVersion;
 
-/** As what requests are counted. */
+/** Determines the metric labels of requests. */
 public final class Counting {
 
     private final Catalog catalog;
@@ -15,7 +15,10 @@ public final class Counting {
         this.catalog = catalog;
     }
 
-    /** A request that gets no further counts as one for what it has asked for. All for what is not served count together, whatever they name. */
+    /**
+     * Counts a rejected request under the resource that it requested. All requests for unserved resources share one
+     * label set.
+     */
     public void refused(ApiRequest request) {
         RequestInfo info = request.info();
         if (DocumentEndpoint.OTHER_PATHS.contains(info.path())) {
@@ -41,7 +44,7 @@ public final class Counting {
         return RequestMeters.of(verb, info, served, dryRun);
     }
 
-    /** As metrics call it. */
+    /** Returns the verb used in metrics. */
     static String verb(ApiRequest request) {
         String verb = request.info().verb();
         return RequestMeters.verb(

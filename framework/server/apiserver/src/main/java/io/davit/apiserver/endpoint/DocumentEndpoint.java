@@ -27,10 +27,10 @@ import reactor.core.scheduler.Scheduler;
 import reactor.core.scheduler.Schedulers;
 import tools.jackson.databind.JsonNode;
 
-/** What is not a resource: discovery, OpenAPI, the version, health and metrics. */
+/** Serves non-resource paths: discovery, OpenAPI, version, health and metrics. */
 final class DocumentEndpoint {
 
-    /** Those that are not in discovery. */
+    /** The paths that the root lists in addition to discovery. */
     static final List<String> OTHER_PATHS = List.of(
             IssuerDocuments.CONFIGURATION,
             "/healthz",
@@ -85,7 +85,7 @@ final class DocumentEndpoint {
         return document == null ? describe(request, path) : send(request, document);
     }
 
-    /** Whether the answer needs only to be looked up. */
+    /** Returns whether the response only needs a lookup. */
     private boolean isReady(String path) {
         Derived known = derived;
         return known != null && known.isOf(catalog, extensions) && !path.startsWith("/openapi");
@@ -113,7 +113,7 @@ final class DocumentEndpoint {
         return document == null ? missing(request) : send(request, document);
     }
 
-    /** OpenAPI v2 with what extension servers serve. */
+    /** Returns the OpenAPI v2 document, merged with those of extension servers. */
     private OpenApiDocument definitions(Derived present) {
         List<JsonNode> foreign = extensions.definitions();
         if (foreign.isEmpty()) {
@@ -129,7 +129,7 @@ final class DocumentEndpoint {
 
     private record Merged(Derived of, OpenApiDocument document) {}
 
-    /** A path that nothing is served at. */
+    /** Responds to a request for an unknown path. */
     Mono<Void> missing(ApiRequest request) {
         request.exchange().getResponse().getHeaders().set("X-Content-Type-Options", "nosniff");
         return Responses.text(request, 404, Statuses.PAGE_NOT_FOUND);
@@ -150,7 +150,7 @@ final class DocumentEndpoint {
         return sent;
     }
 
-    /** The documents of what is served now. */
+    /** Returns the documents for the currently served resources. */
     private synchronized Derived derived() {
         Derived known = derived;
         if (known == null || !known.isOf(catalog, extensions)) {

@@ -22,7 +22,7 @@ import reactor.netty.Connection;
 import reactor.netty.http.client.HttpClientResponse;
 import reactor.netty.http.server.HttpServerRequest;
 
-/** Hands requests on to extension API servers, and their answers back as they come. */
+/** Proxies requests to extension API servers and streams their responses back. */
 final class ExtensionEndpoint {
 
     private final ExtensionServers servers;
@@ -59,7 +59,7 @@ final class ExtensionEndpoint {
         }
     }
 
-    /** Has the client and the server speak to each other in the protocol that the client asks for. */
+    /** Proxies a connection upgrade. */
     private Mono<Void> upgrade(ApiRequest request, ExtensionServer server, HttpHeaders headers, Channel channel) {
         request.exchange().getResponse().setStatusCode(HttpStatus.SWITCHING_PROTOCOLS);
         return client.upgrade(
@@ -71,7 +71,7 @@ final class ExtensionEndpoint {
                 .onErrorMap(WebhookFailure.class, failure -> unavailable(server, failure.message()));
     }
 
-    /** Written anew from what was authorized: no spelling of a path can mean something else there. */
+    /** Rebuilds the target from the authorized path, so that the extension server cannot interpret it differently. */
     private static String target(ApiRequest request) {
         String sent = request.header(ApiRequest.TARGET);
         int question = sent.indexOf('?');

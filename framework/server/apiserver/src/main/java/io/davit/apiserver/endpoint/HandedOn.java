@@ -12,7 +12,7 @@ import reactor.netty.ByteBufFlux;
 import reactor.netty.http.client.HttpClientResponse;
 import reactor.netty.http.server.HttpServerRequest;
 
-/** Requests that others answer: their bodies on the way there, and the answers on the way back. */
+/** Streams the request and response bodies of proxied requests. */
 final class HandedOn {
 
     private HandedOn() {}
@@ -25,7 +25,7 @@ final class HandedOn {
         return any ? request.receive().retain() : Flux.empty();
     }
 
-    /** Shows the client an answer as it comes. */
+    /** Streams a proxied response to the client. */
     static Mono<Void> answer(ApiRequest request, HttpClientResponse from, ByteBufFlux content) {
         int code = from.status().code();
         ServerHttpResponse response = Responses.prepare(request, code, "");

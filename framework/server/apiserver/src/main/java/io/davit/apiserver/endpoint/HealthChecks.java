@@ -6,14 +6,14 @@ import io.davit.storage.StoreException;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** What must be so for this server to be well, under the names that upstream's probes use. */
+/** The server's health checks, named as in kube-apiserver. */
 public final class HealthChecks {
 
     private static final Supplier<String> WELL = () -> "";
 
     private HealthChecks() {}
 
-    /** The start-up hooks are done before the first request is taken, so they are well whenever they are asked. */
+    /** The post-start hooks finish before the first request is accepted, so their checks always pass. */
     public static List<HealthCheck> of(Registry registry) {
         Supplier<String> store = () -> {
             try {

@@ -10,7 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import reactor.core.publisher.Flux;
 
-/** A list as JSON, put together from the bytes of its items. Items of built-in kinds don't repeat their apiVersion and kind. */
+/** Assembles a JSON list from the serialized items. Items of built-in kinds omit apiVersion and kind. */
 final class ListBody {
 
     private static final byte[] END = {']', '}', '\n'};
@@ -40,7 +40,7 @@ final class ListBody {
         return length;
     }
 
-    /** The bytes in pieces of about the same size. */
+    /** Returns the body in chunks of similar size. */
     Flux<byte[]> pieces() {
         return Flux.generate(() -> 0, (from, sink) -> {
             int to = from;
@@ -81,7 +81,7 @@ final class ListBody {
         }
     }
 
-    /** How many bytes of apiVersion and kind an item leaves out. */
+    /** Returns how many leading bytes (apiVersion and kind) of an item are omitted. */
     private int skipped(int index) {
         return typed ? items.metadataOffset(index) - 1 : 0;
     }

@@ -22,15 +22,17 @@ import reactor.netty.Connection;
 import reactor.netty.http.server.HttpServerRequest;
 
 /**
- * What clients ask of the agents of nodes, handed on to these.
+ * Proxies requests to node agents.
  *
- * @see <a href="https://kubernetes.io/docs/concepts/architecture/control-plane-node-communication/#apiserver-to-kubelet">API server to kubelet</a>
+ * @see <a
+ *     href="https://kubernetes.io/docs/concepts/architecture/control-plane-node-communication/#apiserver-to-kubelet">API
+ *     server to kubelet</a>
  */
 final class NodeStreams {
 
     private static final int LONGEST_REFUSAL = 64 * 1024;
 
-    /** What the head of a request says of the protocol that is to follow. */
+    /** The headers that negotiate a connection upgrade. */
     private static final List<String> PROTOCOL = List.of(
             "Connection",
             "Upgrade",
@@ -39,11 +41,14 @@ final class NodeStreams {
             "Sec-WebSocket-Protocol",
             "X-Stream-Protocol-Version");
 
-    /** The query of a pod's {@code log}, which nodes call the same. */
+    /** The query parameters of a pod's {@code log}, which the kubelet API names the same. */
     private static final List<String> LOG_OPTIONS = List.of(
             "follow", "previous", "tailLines", "sinceSeconds", "sinceTime", "timestamps", "limitBytes", "stream");
 
-    /** The query of a pod's {@code exec}, {@code attach} and {@code portforward} with nodes' words for it. */
+    /**
+     * Maps the query parameters of {@code exec}, {@code attach} and {@code portforward} to their names in the kubelet
+     * API.
+     */
     private static final Map<String, String> STREAM_OPTIONS =
             Map.of("stdin", "input", "stdout", "output", "stderr", "error", "tty", "tty");
 
@@ -63,7 +68,7 @@ final class NodeStreams {
         return get(request, node, target.toString());
     }
 
-    /** GET of any path, whose answer is the client's. */
+    /** Proxies a GET request. */
     Mono<Void> get(ApiRequest request, NodeAddress node, String target) {
         return nodes.get(
                 node,
@@ -100,7 +105,7 @@ final class NodeStreams {
         return new QueryStringEncoder(container.isEmpty() ? pod : pod + "/" + container);
     }
 
-    /** Has the client and the node speak to each other in the protocol that the client asks for. A refusal is shown as the node writes it. */
+    /** Proxies a connection upgrade. If the node rejects it, its response is passed on unchanged. */
     Mono<Void> upgrade(ApiRequest request, NodeAddress node, String target) {
         HttpServerRequest netty =
                 ServerHttpRequestDecorator.getNativeRequest(request.exchange().getRequest());

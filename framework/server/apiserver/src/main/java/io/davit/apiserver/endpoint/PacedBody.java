@@ -19,12 +19,12 @@ import reactor.netty.Connection;
 import reactor.netty.http.server.HttpServerResponse;
 
 /**
- * A body that is sent only as fast as its client reads it. Reactor Netty asks for a hundred pieces ahead, whatever their size, and
- * keeps them in memory for a client that has stopped.
+ * Sends a response body with byte-based backpressure. Reactor Netty prefetches about a hundred chunks regardless of
+ * their size, and holds them in memory for a stalled client.
  *
- * <p>Never more than {@link #WINDOW} bytes are on their way, and the next piece is asked for when the last one has been handed over. After
- * each window the event loop turns to its other connections. A client that takes nothing at all for a while loses its connection, or its stream
- * of one.
+ * <p>At most {@link #WINDOW} bytes are in flight, and the next chunk is requested only after the previous one is
+ * written. After each window the event loop yields to its other connections. If a client reads nothing for too long,
+ * its connection or HTTP/2 stream is closed.
  */
 final class PacedBody extends Mono<Void> {
 
@@ -47,7 +47,7 @@ final class PacedBody extends Mono<Void> {
         this.patience = patience;
     }
 
-    /** Sends the head, which must be complete, and then the pieces. */
+    /** Sends the response headers, which must be final, and then the chunks. */
     static Mono<Void> send(ApiRequest request, HttpServerResponse response, Publisher<byte[]> pieces) {
         return response.then().then(new PacedBody(request, ((Connection) response).channel(), pieces, PATIENCE));
     }
@@ -57,8 +57,8 @@ final class PacedBody extends Mono<Void> {
         pieces.subscribe(new Sending(whole));
     }
 
-    /** All state belongs to the event loop. */
-    @SuppressWarnings("FutureReturnValueIgnored") // what is scheduled or closed here tells nobody else
+    /** All state is confined to the event loop. */
+    @SuppressWarnings("FutureReturnValueIgnored") // the futures of scheduled tasks and of close are not needed
     private final class Sending implements CoreSubscriber<byte[]>, Subscription {
 
         private final CoreSubscriber<? super Void> whole;
@@ -88,7 +88,7 @@ final class PacedBody extends Mono<Void> {
             channel.eventLoop().execute(this::goOn);
         }
 
-        /** There is nothing to ask for but the end. */
+        /** Does nothing, because this publisher only signals completion. */
         @Override
         public void request(long n) {}
 
@@ -100,7 +100,7 @@ final class PacedBody extends Mono<Void> {
 
         @Override
         public void onNext(byte[] next) {
-            // a source that answers at once would keep the event loop from its other connections
+            // a synchronous source would starve the event loop's other connections
             if (channel.eventLoop().inEventLoop() && !asking) {
                 take(next);
             } else {
@@ -128,7 +128,7 @@ final class PacedBody extends Mono<Void> {
             channel.eventLoop().execute(() -> fail(failure));
         }
 
-        /** As much of the piece as the window lets through. */
+        /** Writes as much of the chunk as the window allows. */
         private void write() {
             due = false;
             byte[] bytes = piece;
@@ -151,7 +151,7 @@ final class PacedBody extends Mono<Void> {
             goOn();
         }
 
-        /** How many more bytes may be on their way. */
+        /** Returns how many more bytes may be in flight. */
         private int room() {
             return (share == null ? WINDOW : Math.min(WINDOW, share.left())) - underWay;
         }
@@ -190,7 +190,10 @@ final class PacedBody extends Mono<Void> {
             }
         }
 
-        /** After others had their turn; later, when there is no room and nothing under way whose end would tell that there is. */
+        /**
+         * Resumes after yielding the event loop, or after a delay if the window is full and no pending write will
+         * signal free capacity.
+         */
         private void sendRest() {
             boolean blocked = room() <= 0;
             if (blocked) {
@@ -210,7 +213,7 @@ final class PacedBody extends Mono<Void> {
             }
         }
 
-        /** From when the client has to read before anything goes on. */
+        /** Starts the timeout for a client that has stopped reading. */
         private void watch() {
             if (!watched) {
                 watched = true;
@@ -241,7 +244,7 @@ final class PacedBody extends Mono<Void> {
                     request.info().verb(),
                     request.info().path());
             cancel();
-            // not by way of TLS, which would wait to say goodbye
+            // bypass the TLS handler, which would wait to send close_notify
             ChannelHandlerContext nearest = channel.pipeline().firstContext();
             if (nearest != null) {
                 nearest.close();

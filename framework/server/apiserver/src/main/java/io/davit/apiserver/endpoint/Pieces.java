@@ -5,7 +5,7 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 import reactor.core.publisher.Flux;
 
-/** A long body that is put together from many small parts, and let go while it is sent. */
+/** A large body that is assembled from many small parts and released as it is sent. */
 final class Pieces {
 
     private static final int SIZE = 256 * 1024;
@@ -27,7 +27,7 @@ final class Pieces {
         return length;
     }
 
-    /** The whole, once. */
+    /** Emits the body. May be called only once. */
     Flux<byte[]> send() {
         if (last.size() > 0) {
             full.add(last.toByteArray());

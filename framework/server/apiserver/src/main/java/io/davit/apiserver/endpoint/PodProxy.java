@@ -27,9 +27,11 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * HTTP requests to pods and Services. They go through the port-forward of the pod's node, since this server need not be on the network of pods.
+ * Proxies HTTP requests to pods and Services through the node's port-forward, because this server may not be on the pod
+ * network.
  *
- * @see <a href="https://kubernetes.io/docs/tasks/access-application-cluster/access-cluster-services/">Access services running on clusters</a>
+ * @see <a href="https://kubernetes.io/docs/tasks/access-application-cluster/access-cluster-services/">Access services
+ *     running on clusters</a>
  */
 final class PodProxy {
 
@@ -40,14 +42,16 @@ final class PodProxy {
     private final NodeClient nodes;
     private final Function<ObjectNode, NodeAddress> agent;
 
-    /** @param agent finds the agent of a pod's node */
+    /**
+     * @param agent resolves the agent of a pod's node
+     */
     PodProxy(Catalog catalog, NodeClient nodes, Function<ObjectNode, NodeAddress> agent) {
         this.catalog = catalog;
         this.nodes = nodes;
         this.agent = agent;
     }
 
-    /** What a path names: {@code name}, {@code name:port} or {@code scheme:name:port}. */
+    /** The proxy target in a path: {@code name}, {@code name:port} or {@code scheme:name:port}. */
     record Name(String scheme, String name, String port) {
 
         static Name parse(String text, String kind) {
@@ -78,7 +82,7 @@ final class PodProxy {
         return send(request, new Place(pod, port(pod, name.port())), name.isSecure());
     }
 
-    /** The first that a container declares, if none is asked for. */
+    /** Returns the requested port, or by default the first container port. */
     private static int port(ObjectNode pod, String asked) {
         if (!asked.isEmpty()) {
             if (asked.matches("[0-9]{1,5}") && Integer.parseInt(asked) > 0 && Integer.parseInt(asked) < 1 << 16) {
@@ -119,7 +123,7 @@ final class PodProxy {
         return new ApiException(Reason.SERVICE_UNAVAILABLE, why);
     }
 
-    /** Where the pods of a Service take new connections. */
+    /** Returns the endpoints of a Service that accept new connections. */
     private List<Place> places(List<ObjectNode> slices, String portName) {
         List<Place> places = new ArrayList<>();
         for (ObjectNode slice : slices) {
@@ -142,7 +146,10 @@ final class PodProxy {
         return places;
     }
 
-    /** Of the namespace of the slice: whoever may write slices in one must not reach pods of others. */
+    /**
+     * Resolves the pod in the EndpointSlice's own namespace, so that permission to write slices does not grant access
+     * to pods in other namespaces.
+     */
     private @Nullable ObjectNode pod(String namespace, JsonNode reference) {
         CachedObject found = reference.path("kind").asString("").equals("Pod")
                 ? catalog.get(PODS, namespace, reference.path("name").asString(""))
@@ -179,7 +186,7 @@ final class PodProxy {
                         failure -> unavailable("error trying to reach service: " + failure.getMessage()));
     }
 
-    /** Links in a page are relative to its path: without a slash at its end they would lead elsewhere. */
+    /** Redirects to add a trailing slash, without which relative links in the page would resolve incorrectly. */
     private static Mono<Void> redirect(ApiRequest request, String sent, String query) {
         String path = sent.substring(0, sent.length() - query.length());
         request.exchange().getResponse().getHeaders().set("Location", path + "/" + query);

@@ -30,23 +30,23 @@ import reactor.core.scheduler.Scheduler;
 import reactor.core.scheduler.Schedulers;
 
 /**
- * GET of one object and of lists. Bytes that are ready are sent at once, by the event loop. What has to be put together, converted or read from the
- * store is left to threads that may take long, and what has to wait for others to virtual ones.
+ * Serves get and list requests. Pre-serialized responses are sent directly from the event loop. Assembly, conversion
+ * and store reads run on worker threads, and blocking calls on virtual threads.
  */
 final class ReadEndpoint {
 
     private static final Duration PATIENCE = Duration.ofSeconds(3);
 
-    /** How many objects a list may go through on the event loop. */
+    /** The maximum number of objects that a list may scan on the event loop. */
     private static final int FEW = 200;
 
-    /** How many may be converted before a list counts as long. */
+    /** The number of conversions above which a list counts as slow. */
     private static final int MANY = 1_000;
 
-    /** How large an object may be that is converted on the event loop. */
+    /** The maximum size of an object that is converted on the event loop. */
     private static final int SMALL = 8 * 1024;
 
-    /** About what an object takes in memory that the cache has, too. */
+    /** The approximate memory overhead of an object that is also in the cache. */
     private static final int OBJECT = 200;
 
     private final Scheduler longWork = Schedulers.fromExecutor(Workers.LONG);
@@ -106,7 +106,7 @@ final class ReadEndpoint {
         return ready ? answer.apply(found) : on(request, shortWork, () -> answer.apply(found));
     }
 
-    /** The object as it was at a revision. */
+    /** Returns the object at a revision. */
     private static @Nullable CachedObject at(ObjectCache cache, Target target, long revision) {
         try {
             return cache.getAt(target.key(), revision);
@@ -122,7 +122,7 @@ final class ReadEndpoint {
         return object;
     }
 
-    /** Whether the subresource is read and written as the object itself, as the log of a pod is not. */
+    /** Returns whether the subresource is read and written as the object itself, unlike a pod's log. */
     private static boolean isPartOf(ServedVersion served, String name) {
         Subresource subresource = served.definition().subresource(name);
         return subresource != null
@@ -160,7 +160,7 @@ final class ReadEndpoint {
         });
     }
 
-    /** Whether objects are served as the bytes that are kept. */
+    /** Returns whether objects are served as their stored bytes. */
     private static boolean rendersStored(ServedVersion served) {
         return served.codec().view().rendersStored();
     }
@@ -203,7 +203,7 @@ final class ReadEndpoint {
         }
     }
 
-    /** Waits for a revision to come, as long as upstream does. */
+    /** Waits for the cache to reach a revision, with upstream's timeout. */
     static void await(ApiRequest request, ObjectCache cache, long revision) {
         if (!cache.await(revision, request.deadline().left(PATIENCE))) {
             request.deadline().check();
@@ -216,7 +216,7 @@ final class ReadEndpoint {
         }
     }
 
-    /** How a list is read: which revision, from where, how much. */
+    /** The revision, start position and limit of a list. */
     record Plan(
             long revision,
             boolean exact,
@@ -228,7 +228,10 @@ final class ReadEndpoint {
             return of(options, options.limit() > 0);
         }
 
-        /** A collection is deleted page by page, also when no limit is given: a version that is asked for is then an exact one. */
+        /**
+         * Plans a deletecollection. It is always paginated, even without a limit, so a requested resourceVersion is an
+         * exact match.
+         */
         static Plan ofDeletion(ListOptions options) {
             return of(options, true);
         }
@@ -273,7 +276,10 @@ final class ReadEndpoint {
             }
         }
 
-        /** The list cannot go on where it was, but it can go on: with what is newest, after the same key. */
+        /**
+         * Returns the error for an expired continue token, with a new token that resumes after the same key at the
+         * latest revision.
+         */
         private static ApiException tooLate(ContinueToken from) {
             return ApiException.expired(
                     "The provided continue parameter is too old to display a consistent list result. You can start a new list "

@@ -22,7 +22,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** What writes read off a request beside their object. */
+/** Reads the media type and options of write requests. */
 final class Requests {
 
     private static final KindCodec DELETE_OPTIONS =
@@ -39,7 +39,7 @@ final class Requests {
         return (semicolon < 0 ? header : header.substring(0, semicolon)).strip();
     }
 
-    /** Whether the body is JSON, also as a patch: it is where the request does not say. */
+    /** Returns whether the body is JSON or a JSON-based patch. JSON is the default without a content type. */
     static boolean isJson(ApiRequest request) {
         String type = mediaType(request).toLowerCase(Locale.ROOT);
         return type.isEmpty() || type.endsWith("json");
@@ -49,7 +49,7 @@ final class Requests {
         return new Body(bytes, format(request, target.served()));
     }
 
-    /** What the body is written in. Custom resources have no protobuf form. */
+    /** Returns the body's format. Custom resources do not support protobuf. */
     static Body.Format format(ApiRequest request, ServedVersion served) {
         Encoding encoding = MediaTypes.body(request.header("Content-Type"));
         return switch (encoding) {
@@ -64,7 +64,7 @@ final class Requests {
         };
     }
 
-    /** Options in a body of any encoding, or in the query where there is no body. */
+    /** Reads the options from the body in any encoding, or from the query if there is no body. */
     static DeleteOptions deleteOptions(ApiRequest request, byte[] bytes) {
         if (bytes.length == 0) {
             return DeleteOptions.parse(request.query());
@@ -103,7 +103,7 @@ final class Requests {
                 request.deadline());
     }
 
-    /** The options as they were sent, which admission shows to policies. */
+    /** Returns the options as sent, for admission policies. */
     private static ObjectNode sent(ApiRequest request) {
         ObjectNode sent = Json.object();
         List<String> dryRun = request.query().all("dryRun");
@@ -120,7 +120,7 @@ final class Requests {
         return sent;
     }
 
-    /** Who writes, when the request does not say: what the user agent is called, up to its version. */
+    /** Returns the default field manager: the user agent without its version. */
     private static String agent(ApiRequest request) {
         String agent = request.header("User-Agent");
         int slash = agent.indexOf('/');

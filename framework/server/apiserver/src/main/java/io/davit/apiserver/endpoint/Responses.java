@@ -24,22 +24,22 @@ import reactor.netty.Connection;
 import reactor.netty.http.server.HttpServerResponse;
 import tools.jackson.databind.JsonNode;
 
-/** Writes answers. */
+/** Writes responses. */
 public final class Responses {
 
-    /** Bodies up to this size are handed over whole. */
+    /** Bodies up to this size are written in one piece. */
     private static final int AT_ONCE = 128 * 1024;
 
     private Responses() {}
 
-    /** A tree in the form that was negotiated. */
+    /** Writes a JSON tree in the negotiated format. */
     static Mono<Void> tree(ApiRequest request, int code, JsonNode tree, Negotiated form) {
         byte[] body = Writing.bytes(tree, form);
         request.trail().answered(tree, body.length);
         return bytes(request, code, form.contentType(), body);
     }
 
-    /** Compact JSON bytes as they are, with a newline. */
+    /** Writes compact JSON unchanged, followed by a newline. */
     static Mono<Void> json(ApiRequest request, int code, byte[] json) {
         if (request.trail().wantsAnswer()) {
             request.trail().answered(new Content(json.length, () -> Json.parse(json)));
@@ -76,7 +76,7 @@ public final class Responses {
         return netty.status(code);
     }
 
-    /** The event loop that writes the answer; null for a local request. */
+    /** Returns the event loop that writes the response, or null for an in-process request. */
     static @Nullable EventLoop eventLoop(ApiRequest request) {
         ServerHttpResponse response = request.exchange().getResponse();
         if (response instanceof LocalResponse) {
@@ -86,7 +86,10 @@ public final class Responses {
         return connection.channel().eventLoop();
     }
 
-    /** Whether it is too late for a refusal: an answer has begun, or nobody is there to read one. */
+    /**
+     * Returns whether it is too late to send an error, because the response is committed or the client has
+     * disconnected.
+     */
     static boolean tooLate(ServerHttpResponse response) {
         if (response instanceof LocalResponse) {
             return response.isCommitted();
@@ -101,7 +104,7 @@ public final class Responses {
         return bytes(request, code, "text/plain; charset=utf-8", text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Several pieces, made as fast as the client reads them. */
+    /** Writes a body in chunks, which are produced as fast as the client reads them. */
     static Mono<Void> pieces(ApiRequest request, String contentType, long length, Publisher<byte[]> pieces) {
         ServerHttpResponse response = prepare(request, 200, contentType);
         response.getHeaders().setContentLength(length);
@@ -109,12 +112,15 @@ public final class Responses {
         return request.method().equals("HEAD") ? response.setComplete() : paced(request, response, 200, pieces);
     }
 
-    /** Pieces of which nobody knows how many will come. The head goes out at once: clients wait for it before the first. */
+    /**
+     * Streams a body of unknown length. The headers are flushed immediately, because clients wait for them before the
+     * first chunk.
+     */
     static Mono<Void> stream(ApiRequest request, String contentType, Publisher<byte[]> pieces) {
         return paced(request, prepare(request, 200, contentType), 200, pieces);
     }
 
-    /** A refusal, in the form that its request asks for. */
+    /** Writes an error in the format that the request accepts. */
     public static Mono<Void> refuse(ApiRequest request, ApiException refusal) {
         Negotiated form = request.negotiation().error();
         if (refusal.details().retryAfterSeconds() > 0) {
@@ -128,7 +134,7 @@ public final class Responses {
         return tree(request, refusal.code(), Statuses.of(refusal), form);
     }
 
-    /** A refusal of a request that could not even be read. */
+    /** Writes an error for a request that could not be parsed. */
     public static Mono<Void> refuse(ServerWebExchange exchange, ApiException refusal) {
         Negotiated form = new Negotiation("", "", Query.EMPTY).error();
         ServerHttpResponse response = exchange.getResponse();
@@ -137,7 +143,7 @@ public final class Responses {
         return response.writeWith(Mono.just(response.bufferFactory().wrap(Writing.bytes(Statuses.of(refusal), form))));
     }
 
-    /** Code and headers, warnings among them. */
+    /** Sets the status code and headers, including warnings. */
     static ServerHttpResponse prepare(ApiRequest request, int code, String contentType) {
         ServerHttpResponse response = request.exchange().getResponse();
         response.setStatusCode(HttpStatusCode.valueOf(code));

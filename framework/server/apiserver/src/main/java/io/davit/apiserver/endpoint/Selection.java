@@ -14,7 +14,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** What a list or a watch takes of a storedResource: a namespace, and what its selectors want. */
+/**
+ * Matches the objects of a list or watch by namespace, label selector and field selector, like {@code
+ * SelectionPredicate} in k8s.io/apiserver.
+ */
 public final class Selection implements Predicate<CachedObject> {
 
     private final ServedVersion served;
@@ -31,7 +34,7 @@ public final class Selection implements Predicate<CachedObject> {
         this.fields = fields;
     }
 
-    /** Reads the selectors; a label or a field that cannot be selected by is a bad request. */
+    /** Parses the selectors. An invalid label or unsupported field is a bad request. */
     public static Selection of(ServedVersion served, String namespace, ListOptions options) {
         LabelSelector labels = LabelSelector.parse(options.labelSelector());
         FieldSelector fields = FieldSelector.parse(options.fieldSelector());
@@ -40,7 +43,7 @@ public final class Selection implements Predicate<CachedObject> {
         return selection;
     }
 
-    /** The same for one object alone; a field selector that wants another is a bad request. */
+    /** Narrows the selection to one name. A field selector for a different name is a bad request. */
     Selection named(String name) {
         if (fields.terms().stream().anyMatch(term -> term.field().equals("metadata.name") && !term.matches(name))) {
             throw ApiException.badRequest("fieldSelector metadata.name doesn't match requested name");
@@ -50,13 +53,13 @@ public final class Selection implements Predicate<CachedObject> {
         return new Selection(served, namespace, labels, FieldSelector.of(terms));
     }
 
-    /** Whether the key of the only object that could be selected is known: such a list has no pages. */
+    /** Returns whether the selection identifies a single key, in which case the list is not paginated. */
     boolean atMostOne() {
         return (!served.stored().namespaced() || !namespace.isEmpty())
                 && fields.terms().stream().anyMatch(term -> term.field().equals("metadata.name") && term.equal());
     }
 
-    /** The prefix of the keys in question. */
+    /** Returns the key prefix of the selected objects. */
     public String under() {
         return under;
     }

@@ -14,7 +14,10 @@ import org.springframework.core.io.buffer.DataBufferUtils;
 import org.springframework.http.server.reactive.ServerHttpResponse;
 import reactor.core.publisher.Mono;
 
-/** A copy of the whole store, Secrets among it, for those who may do everything. Kubernetes has nothing like it; etcd has. */
+/**
+ * Serves a snapshot of the whole store, including Secrets, to cluster administrators. It corresponds to etcd's snapshot
+ * API; Kubernetes has no equivalent.
+ */
 final class SnapshotEndpoint {
 
     static final String PATH = "/davit/snapshot";
@@ -30,7 +33,10 @@ final class SnapshotEndpoint {
         this.blocking = blocking;
     }
 
-    /** Not a matter of roles: a rule for all paths, as monitoring has, must not give all Secrets away. */
+    /**
+     * Does not rely on RBAC: a wildcard rule for non-resource URLs, as monitoring tools have, must not expose all
+     * Secrets.
+     */
     Mono<Void> save(ApiRequest request) {
         if (!request.caller().groups().contains(ADMINISTRATORS)) {
             throw new ApiException(

@@ -9,8 +9,9 @@ import io.netty.handler.codec.http2.Http2StreamChannel;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one stream of an HTTP/2 connection may send before its client reads it. The streams of a connection share a window, mostly not larger than that of two or
- * three of them, so one that is not read must not fill its own. Half of it has to be used: many clients tell what they have read only then.
+ * Limits the unread bytes of one HTTP/2 stream. Streams share the connection's flow-control window, which is often only
+ * two or three stream windows large, so a stalled stream must not fill its own. The limit must allow half the window,
+ * because many clients only send a window update at that point.
  */
 final class StreamShare {
 
@@ -24,7 +25,7 @@ final class StreamShare {
         this.id = id;
     }
 
-    /** Null for a connection that has no streams. */
+    /** Returns null unless the channel is an HTTP/2 stream. */
     static @Nullable StreamShare of(Channel channel) {
         if (!(channel instanceof Http2StreamChannel stream)) {
             return null;
@@ -35,7 +36,7 @@ final class StreamShare {
                 : new StreamShare(codec.connection(), stream.stream().id());
     }
 
-    /** How many more bytes, those included that wait to be sent. To be asked on the event loop. */
+    /** Returns how many more bytes may be sent, including those already queued. Must be called on the event loop. */
     int left() {
         Http2Stream stream = connection.stream(id);
         if (stream == null) {

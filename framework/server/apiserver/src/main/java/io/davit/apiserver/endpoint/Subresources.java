@@ -25,7 +25,7 @@ import reactor.core.publisher.Mono;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Subresources whose objects are not the resource's own: scale, binding, eviction. */
+/** Serves subresources that have a kind of their own: scale, binding and eviction. */
 final class Subresources {
 
     private final Registry registry;
@@ -38,14 +38,14 @@ final class Subresources {
         this.clock = clock;
     }
 
-    /** Refuses what cannot be read. */
+    /** Rejects a read of a subresource that does not support it. */
     void requireReadable(Target target) {
         if (!target.subresource().equals("scale")) {
             throw Statuses.noSuchPath();
         }
     }
 
-    /** GET of the scale of an object as it was found. */
+    /** Serves a GET of an object's scale. */
     Mono<Void> get(ApiRequest request, Target target, CachedObject found) {
         return scale(request, 200, registry.scales().of(target, found));
     }
@@ -68,7 +68,7 @@ final class Subresources {
                 .patch(target, patch, patchOptions(request, PatchOptions.parse(request.query(), false)));
     }
 
-    /** POST of a binding or an eviction, which a Status answers, or of a token request. */
+    /** Serves a POST of a Binding or Eviction, which returns a Status, or of a TokenRequest. */
     Mono<Void> create(ApiRequest request, Target target, byte[] body) {
         CreateOptions query = CreateOptions.parse(request.query());
         WriteOptions options = Requests.options(request, query.dryRun(), query.fieldValidation(), query.fieldManager());
@@ -85,7 +85,7 @@ final class Subresources {
         return created(request);
     }
 
-    /** POST of a Binding to the namespace's own collection. */
+    /** Serves a POST of a Binding to the namespace's {@code bindings} collection. */
     Mono<Void> bind(ApiRequest request, Target bindings, Target pods, byte[] body) {
         CreateOptions query = CreateOptions.parse(request.query());
         WriteOptions options = Requests.options(request, query.dryRun(), query.fieldValidation(), query.fieldManager());

@@ -8,8 +8,8 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A list as JSON or YAML in parts, which any threads may make at the same time. Together they are the bytes of the whole tree, which may not fit
- * into memory.
+ * Encodes a list as JSON or YAML in chunks, which may be produced concurrently. Concatenated, they equal the encoding
+ * of the whole list, which may not fit in memory.
  */
 final class TextList {
 
@@ -20,18 +20,20 @@ final class TextList {
     private final IntFunction<ObjectNode> element;
     private final Negotiated form;
 
-    /** How many bytes stand before the elements, and from a last element {@code true} on. */
+    /** The lengths of the text before the elements, and of the text from a final {@code true} element to the end. */
     private final int head;
 
     private final int tail;
 
-    /** @param frame the list without elements; its last field is the array for them */
+    /**
+     * @param frame the list without elements; its last field must be their array
+     */
     TextList(ObjectNode frame, int size, IntFunction<ObjectNode> element, Negotiated form) {
         this.frame = frame;
         this.size = size;
         this.element = element;
         this.form = form;
-        // Two lists that differ in their only element show where elements begin.
+        // Two lists that differ only in their single element reveal where the elements begin.
         byte[] marked = bytes(frame.arrayNode().add(true));
         this.head = Arrays.mismatch(marked, bytes(frame.arrayNode().add(false)));
         this.tail = marked.length - head;
@@ -48,7 +50,7 @@ final class TextList {
             elements.add(element.apply(index));
         }
         if (end < size) {
-            elements.add(true); // so that the part ends with a separator; it is cut off with the tail
+            elements.add(true); // makes the chunk end with a separator; this element is cut off with the tail
         }
         byte[] part = bytes(elements);
         return Arrays.copyOfRange(part, number == 0 ? 0 : head, part.length - (end < size ? tail : 0));

@@ -29,10 +29,10 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Objects and lists as trees, for answers that are not the stored bytes. */
+/** Builds responses that cannot be served from the stored bytes, such as Tables, metadata and other encodings. */
 final class Transforms {
 
-    /** A text with more objects is sent while it is made, and so has no {@code Content-Length}. */
+    /** Larger JSON and YAML lists are streamed as they are encoded, without a {@code Content-Length}. */
     private static final int MANY = 1_000;
 
     private static final int PARTS_AHEAD = 4;
@@ -44,20 +44,20 @@ final class Transforms {
         this.clock = clock;
     }
 
-    /** An object given in the served version. */
+    /** Transforms an object that is in the served version. */
     JsonNode object(ApiRequest request, ServedVersion served, byte[] json, Negotiated form) {
         if (form.transform() instanceof Transform.None) {
             return Json.parse(json);
         }
         ObjectNode shown = Json.parseObject(json);
-        // columns of custom resources belong to the version they are asked in
+        // the printer columns of a custom resource belong to the requested version
         ObjectNode printed = served.definition().custom()
                 ? shown
                 : served.codec().workingToStored(served.codec().servedToWorking(Json.parseObject(json)));
         return transformer(request, served, form.transform()).object(new Viewed(shown, printed));
     }
 
-    /** Answers with a list. Its objects are converted one by one: the trees of all together may need more memory than there is. */
+    /** Sends a list. Objects are converted one at a time, because all their trees together may not fit in memory. */
     Mono<Void> send(
             ApiRequest request, ServedVersion served, ListMeta meta, List<CachedObject> objects, Negotiated form) {
         Pieces body = new Pieces();
@@ -84,7 +84,7 @@ final class Transforms {
         return Responses.pieces(request, form.contentType(), body.length(), body.send());
     }
 
-    /** Goes through the parts twice, since their length comes first. */
+    /** Takes two passes over the parts, because their total length is written first. */
     private static Mono<Void> protobuf(ApiRequest request, Negotiated form, ProtobufList list) {
         Flux<byte[]> parts =
                 list.isEncoded() ? Flux.range(0, list.parts()).map(list::part) : ahead(list.parts(), list::part);
@@ -106,7 +106,7 @@ final class Transforms {
         return Responses.stream(request, form.contentType(), made);
     }
 
-    /** Makes the next parts, several at a time, while the client reads one. */
+    /** Encodes the next chunks in parallel while the client reads the current one. */
     private static Flux<byte[]> ahead(int parts, IntFunction<byte[]> part) {
         return Flux.range(0, parts)
                 .flatMapSequential(
@@ -127,7 +127,7 @@ final class Transforms {
                         : Viewed.of(served, objects.get(index), shown.get(index)));
     }
 
-    /** A list of objects as they are, without them. */
+    /** Returns an untransformed list without its items. */
     private static ObjectNode frame(ResourceDefinition definition, ListMeta meta) {
         ObjectNode list = Json.object()
                 .put("kind", definition.listKind())
@@ -156,7 +156,7 @@ final class Transforms {
         return list;
     }
 
-    /** For the events of a watch. */
+    /** Returns the transformer for the events of a watch. */
     Transformer transformer(ApiRequest request, ServedVersion served, Transform transform) {
         ResourceDefinition definition = served.definition();
         return Transformer.of(transform, request.query(), definition.kind().kind(), definition.table(), clock);

@@ -6,10 +6,10 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Texts as {@code Warning} headers (RFC 7234, code 299 and no agent). */
+/** Formats {@code Warning} headers (RFC 7234, code 299 and no agent). */
 final class Warnings {
 
-    /** Characters of all warnings together, and of one of them where that is exceeded. */
+    /** The maximum total length of the warnings, and the length to which each is truncated if that is exceeded. */
     private static final int MOST = 4096;
 
     private static final int MOST_EACH = 256;
@@ -17,8 +17,8 @@ final class Warnings {
     private Warnings() {}
 
     /**
-     * The headers of these warnings, each told once. Where all of them are too long for an answer they are cut, and the last ones left
-     * out, as kube-apiserver does.
+     * Returns the header values without duplicates. If the total is too long, warnings are truncated and the last ones
+     * dropped, as in kube-apiserver.
      */
     static List<String> headers(List<String> warnings) {
         Set<String> texts = new LinkedHashSet<>(List.copyOf(warnings));
@@ -53,7 +53,7 @@ final class Warnings {
                 quoted.appendCodePoint(Character.isISOControl(c) ? ' ' : c);
             }
         });
-        // headers are written a byte for each character
+        // headers are written as one byte per character
         byte[] utf8 = quoted.append('"').toString().getBytes(StandardCharsets.UTF_8);
         return new String(utf8, StandardCharsets.ISO_8859_1);
     }

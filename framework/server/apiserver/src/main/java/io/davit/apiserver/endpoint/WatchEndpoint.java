@@ -41,7 +41,7 @@ final class WatchEndpoint {
         this.transforms = new Transforms(clock);
     }
 
-    /** Ends open watches as after their time, so that clients see an end and no broken body; new ones end at once. */
+    /** Ends open watches as if they had timed out, so that clients see a complete body. New watches end immediately. */
     void end() {
         ending.tryEmitEmpty();
     }
@@ -61,7 +61,7 @@ final class WatchEndpoint {
         long revision = options.watchRevision(
                 served.groupResource().group(), served.groupResource().resource());
         if (form.transform() instanceof Transform.MetadataList) {
-            // No event can be a list: upstream ends the stream at the first one. Ours ends at once.
+            // An event cannot be a list. Upstream ends the stream at the first event; this server ends it immediately.
             return Responses.bytes(request, 200, form.watchContentType(), new byte[0]);
         }
         WatchStream stream = new WatchStream(
@@ -94,7 +94,7 @@ final class WatchEndpoint {
                         served, form.encoding(), transforms.transformer(request, served, form.transform()));
     }
 
-    /** Where the stream begins. */
+    /** Determines the starting point of the watch. */
     private static WatchStream.Start start(ServedVersion served, ListOptions options, long revision) {
         Boolean initial = options.sendInitialEvents();
         if (initial != null && initial) {
@@ -120,7 +120,7 @@ final class WatchEndpoint {
         return Mono.fromFuture(() -> session.close().toFuture(), true);
     }
 
-    /** One event per message, which needs neither a newline nor a length. */
+    /** Sends one event per WebSocket message, without a newline or length prefix. */
     private Mono<Void> socket(ApiRequest request, Negotiated form, WatchStream stream) {
         boolean binary = form.encoding() == Encoding.PROTOBUF;
         Measurement measurement = request.measurement().takeOver();
@@ -135,7 +135,7 @@ final class WatchEndpoint {
                                     buffers -> buffers.wrap(Arrays.copyOfRange(bytes, Integer.BYTES, bytes.length)))
                             : session.textMessage(new String(bytes, 0, bytes.length - 1, StandardCharsets.UTF_8)));
             Mono<Void> closed = session.receive().then();
-            // one at a time: many that are asked for ahead would fill the memory when the client does not read
+            // one at a time: prefetched messages would fill the memory if the client stops reading
             Mono<Void> all = sent.concatMap(message -> session.send(Mono.just(message)), 0)
                     .then(close(session));
             return Mono.firstWithSignal(all, closed).doFinally(any -> {

@@ -36,7 +36,7 @@ import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
 import tools.jackson.databind.node.ObjectNode;
 
-/** POST, PUT, PATCH and DELETE: the body is read on the event loop, everything after it happens on a virtual thread. */
+/** Serves POST, PUT, PATCH and DELETE. The body is read on the event loop, and the rest runs on a virtual thread. */
 final class WriteEndpoint {
 
     private final Registry registry;
@@ -61,7 +61,10 @@ final class WriteEndpoint {
                 .flatMap(body -> bounded(request, served, Requests.isJson(request) ? Unicode.json(body) : body));
     }
 
-    /** What nests deeper than this thread can follow is the client's: Reactor would take it for the end of the JVM, and answer nothing. */
+    /**
+     * Treats a stack overflow from deeply nested input as a client error. Reactor would treat it as fatal and send no
+     * response.
+     */
     private Mono<Void> bounded(ApiRequest request, ServedVersion served, byte[] body) {
         try {
             return request.measurement().span().during(() -> answer(request, served, body));
@@ -82,7 +85,7 @@ final class WriteEndpoint {
         };
     }
 
-    /** Answers a review; a Table cannot be had of it. */
+    /** Serves a review. Reviews cannot be rendered as Tables. */
     private Mono<Void> review(ApiRequest request, Target target, byte[] bytes) {
         Negotiated form = request.negotiation().plain();
         CreateOptions query = CreateOptions.parse(request.query());
@@ -112,7 +115,7 @@ final class WriteEndpoint {
                 registry.writer().create(target, Requests.body(request, target, bytes), options));
     }
 
-    /** The pods that a Binding of a namespace is about. */
+    /** Returns the pods resource that a namespace's {@code bindings} refer to. */
     private Target pods(Target bindings) {
         ServedVersion pods = registry.catalog().find(new GroupVersionResource("", "v1", "pods"));
         if (pods == null) {
@@ -144,7 +147,7 @@ final class WriteEndpoint {
         if (type.equals(MediaTypes.APPLY)) {
             return apply(request, target, form, bytes);
         }
-        // that a type is not known is told before what is wrong with the options
+        // an unknown patch type is reported before invalid options
         Patch patch = Patch.parse(type, bytes, target.served());
         PatchOptions query = PatchOptions.parse(request.query(), false);
         WriteOptions options = Requests.options(request, query.dryRun(), query.fieldValidation(), query.fieldManager());
@@ -172,7 +175,7 @@ final class WriteEndpoint {
                 : registry.deleter().delete(target, deletion(query), options(request, query));
         byte[] json = deleted.json();
         if (json != null) {
-            // only clients that ask in the older way have ever been told of what is still to come
+            // upstream returns 202 for a pending deletion only with the legacy orphanDependents=false
             boolean accepted = !deleted.gone() && Boolean.FALSE.equals(query.orphanDependents());
             return object(request, target.served(), form, accepted ? 202 : 200, json);
         }
@@ -184,7 +187,7 @@ final class WriteEndpoint {
         return Responses.tree(request, 200, Statuses.success(details), form);
     }
 
-    /** It has a right of its own, since nobody can tell what is lost. */
+    /** Deletes an unreadable object. This needs a separate permission, because the lost content is unknown. */
     private Deleted deleteUnreadable(ApiRequest request, Target target) {
         GroupResource resource = target.groupResource();
         registry.authorizer()
@@ -210,7 +213,7 @@ final class WriteEndpoint {
         ListOptions list = ListOptions.parse(request.query(), false);
         Selection selection = Selection.of(served, target.namespace(), list);
         DeleteOptions query = Requests.deleteOptions(request, bytes).forCollection();
-        // a limit, or a token to continue with, deletes a page
+        // with a limit or a continue token, only one page is deleted
         ReadEndpoint.Plan plan = ReadEndpoint.Plan.ofDeletion(list);
         ReadEndpoint.await(request, served.stored().cache(), plan.revision());
         Snapshot found = plan.read(served.stored().cache(), selection);

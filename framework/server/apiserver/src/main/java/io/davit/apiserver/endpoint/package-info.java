@@ -1,4 +1,4 @@
-/** From a routed request to its answer, verb by verb. */
+/** The request handlers for each verb. */
 @NullMarked
 package io.davit.apiserver.endpoint;
 

@@ -19,13 +19,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Everything that one Davit keeps: the store, its certificates, the administrator's kubeconfig.
+ * The data directory of a Davit instance: its store, its certificates and the administrator's kubeconfig.
  *
- * <p>While it is open no other Davit can open it; the operating system ends that with the process, however it ends.
+ * <p>The directory is locked while it is open. The operating system releases the lock when the process exits, even
+ * after a crash.
  */
 public final class DataDirectory implements AutoCloseable {
 
-    /** After a disaster, the saved {@code backup.key} is put back before the first start. */
+    /** Includes {@code backup.key}, which disaster recovery restores before the first start. */
     private static final Set<String> COUNTS_AS_EMPTY =
             Set.of("lock", "lost+found", "kubeconfig", "pki.new", "backup.key");
 
@@ -38,10 +39,10 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     /**
-     * Opens the directory, making it where it is missing.
+     * Opens the directory, creating it if necessary.
      *
-     * @param option by which its user has named it, for messages to name it too
-     * @throws UnusableFileException when it is in use, or somebody else's
+     * @param option the flag or property that specified it, for error messages
+     * @throws UnusableFileException if it is in use, or is not a Davit data directory
      */
     public static DataDirectory open(Path given, String option) {
         Path path = given.toAbsolutePath().normalize();
@@ -122,7 +123,7 @@ public final class DataDirectory implements AutoCloseable {
         return pid.isBlank() ? "" : " (process " + pid.strip() + ")";
     }
 
-    /** Why a file cannot be used, in words. */
+    /** Returns a readable description of an I/O error. */
     public static String describe(IOException e) {
         return switch (e) {
             case AccessDeniedException denied -> "permission denied on " + denied.getFile();

@@ -7,12 +7,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a file says, which is read again when it has changed: a change holds within seconds. A change for the worse is told in the log, and what was
- * there before stays.
+ * The parsed content of a file, reloaded within seconds of a change. An invalid change is logged, and the previous
+ * content stays in effect.
  */
 public final class FollowedFile<T> implements AutoCloseable {
 
-    /** How often it is looked at. */
+    /** The default polling interval. */
     public static final Duration USUAL = Duration.ofSeconds(5);
 
     private static final Logger LOG = LoggerFactory.getLogger(FollowedFile.class);
@@ -34,11 +34,11 @@ public final class FollowedFile<T> implements AutoCloseable {
     }
 
     /**
-     * Reads the file, and then again and again.
+     * Loads the file and starts polling it.
      *
-     * @param name by which the log calls it, such as {@code authentication configuration}
-     * @param file gives the text, or fails with a message that tells why it cannot
-     * @param reader of the text; what it fails with now is the caller's
+     * @param name the file's name in the log, such as {@code authentication configuration}
+     * @param file supplies the text, or throws with a descriptive message
+     * @param reader parses the text; a failure of the initial load propagates to the caller
      */
     public static <T> FollowedFile<T> start(
             String name, Supplier<String> file, Function<String, T> reader, Duration every) {
@@ -47,7 +47,7 @@ public final class FollowedFile<T> implements AutoCloseable {
         return followed;
     }
 
-    /** What it says now. */
+    /** Returns the current content. */
     public T now() {
         return current.meaning;
     }
@@ -73,7 +73,7 @@ public final class FollowedFile<T> implements AutoCloseable {
         }
     }
 
-    /** What could not be used is tried again only when it has changed. */
+    /** Reloads the file. Rejected content is not retried until it changes. */
     private String renew(String refused) {
         String text = "";
         try {

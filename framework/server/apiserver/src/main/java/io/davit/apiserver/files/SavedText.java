@@ -9,7 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
-/** Text files as editors and spreadsheets save them: in UTF-8, or in UTF-16 with a byte-order mark. */
+/** Reads text files as editors and spreadsheets save them: in UTF-8, or in UTF-16 with a byte-order mark. */
 public final class SavedText {
 
     private static final char MARK = '\uFEFF';
@@ -19,8 +19,8 @@ public final class SavedText {
     /**
      * Reads the whole file.
      *
-     * @param name what the file is for its user, such as {@code the token file}
-     * @throws UnusableFileException when it is missing, or in another encoding
+     * @param name the file's description in error messages, such as {@code the token file}
+     * @throws UnusableFileException if it is missing or has another encoding
      */
     public static String read(String name, Path file) {
         try {

@@ -11,12 +11,14 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * A file of bearer tokens: comma-separated token, user name, user uid and, as an optional fourth column in double quotes, groups.
+ * Parses a static token file: CSV with a token, user name, user UID and optional double-quoted groups on each line.
  *
- * <p>Spreadsheets may have written semicolons or tabs in place of the commas, a first line {@code sep=;}, and rows without content; blanks
- * around a column do not count. A row of column names or a title is refused: it would let in whoever guesses it.
+ * <p>To support spreadsheet exports, it accepts semicolons or tabs as separators, a leading {@code sep=;} line and
+ * empty rows, and trims whitespace around columns. A header or title row is rejected, because it would become a
+ * guessable token.
  *
- * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/authentication/#static-token-file">Static token file</a>
+ * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/authentication/#static-token-file">Static token
+ *     file</a>
  */
 public final class TokenFile {
 
@@ -28,7 +30,7 @@ public final class TokenFile {
     /**
      * Reads the file.
      *
-     * @throws UnusableFileException with the number of a bad line, and never with a token
+     * @throws UnusableFileException naming the invalid line, but never a token
      */
     public static List<StaticToken> read(Path file) {
         return parse(file, SavedText.read("the token file", file));
@@ -81,7 +83,7 @@ public final class TokenFile {
         return new StaticToken(columns.getFirst(), new Caller(columns.get(1), columns.get(2), groups, Map.of()));
     }
 
-    /** The columns of a line of CSV (RFC 4180): a column in double quotes may hold separators, and quotes written twice. */
+    /** Splits a CSV line (RFC 4180). A quoted column may contain separators and doubled quotes. */
     private static List<String> columns(String where, String line) {
         char separator = separator(line);
         List<String> columns = new ArrayList<>();
@@ -107,7 +109,7 @@ public final class TokenFile {
         return columns;
     }
 
-    /** A comma, unless only semicolons or tabs make enough columns. */
+    /** Detects the separator: a comma, unless only semicolons or tabs yield enough columns. */
     private static char separator(String line) {
         String bare = line.replaceAll("\"[^\"]*\"", "");
         for (char separator : new char[] {',', ';', '\t'}) {

@@ -1,6 +1,9 @@
 package io.davit.apiserver.files;
 
-/** A server cannot start with a file or directory that it was given. The message says why and what would work, in one line. */
+/**
+ * Thrown when the server cannot start with a configured file or directory. The one-line message gives the cause and the
+ * remedy.
+ */
 public final class UnusableFileException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

@@ -1,4 +1,4 @@
-/** The files that a server is started with. */
+/** The files and directories that the server reads at startup. */
 @NullMarked
 package io.davit.apiserver.files;
 

@@ -13,10 +13,10 @@ import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.MonoSink;
 
-/** The way of the requests of one schema to a seat. */
+/** Acquires seats for the requests that match one FlowSchema. */
 public final class Flow {
 
-    /** A quarter of the time that a request has in all. */
+    /** The maximum time in a queue: a quarter of the default request timeout. */
     private static final Duration PATIENCE = Duration.ofSeconds(15);
 
     private final FlowSchema schema;
@@ -26,7 +26,9 @@ public final class Flow {
     private final FlowCells cells;
     private final Runnable whenFull;
 
-    /** @param whenFull is told when a request finds no seat, before it waits */
+    /**
+     * @param whenFull called when no seat is free, before the request is queued
+     */
     Flow(FlowSchema schema, PriorityLevel level, Runnable whenFull) {
         this.schema = schema;
         this.level = level;
@@ -54,9 +56,9 @@ public final class Flow {
     }
 
     /**
-     * A seat at once, if there is one.
+     * Returns a seat if one is free immediately, otherwise null.
      *
-     * @param width how many places it takes
+     * @param width the number of seats that the request occupies
      */
     public @Nullable Seat take(int width) {
         if (exempt) {
@@ -67,9 +69,9 @@ public final class Flow {
     }
 
     /**
-     * A seat as soon as it is the request's turn, told on its own event loop.
+     * Queues the request, and emits its seat on the request's event loop.
      *
-     * @return fails with {@code TooManyRequests} when too many others are there
+     * @return the seat, or a {@code TooManyRequests} error if the request is rejected
      */
     public Mono<Seat> await(Caller caller, RequestInfo request, int width, EventLoop loop) {
         whenFull.run();
@@ -79,7 +81,7 @@ public final class Flow {
 
     private void join(String flow, int width, EventLoop loop, MonoSink<Seat> sink) {
         if (level.spec().queues() == 0) {
-            // those that were full may have become larger just now
+            // the limit of a saturated level may have just been raised
             Seat seat = level.take(cells, width);
             if (seat == null) {
                 refuse(sink, "concurrency-limit");

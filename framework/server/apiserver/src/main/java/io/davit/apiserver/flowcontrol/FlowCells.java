@@ -4,7 +4,7 @@ import io.davit.registry.metrics.Distribution;
 import io.davit.registry.metrics.FlowMetrics;
 import java.util.concurrent.atomic.LongAdder;
 
-/** What is counted of the requests of one schema in one priority level. */
+/** The metrics of one FlowSchema in one priority level. */
 final class FlowCells {
 
     final LongAdder dispatched;

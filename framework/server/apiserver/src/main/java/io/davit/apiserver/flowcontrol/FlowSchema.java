@@ -10,11 +10,11 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Says which requests belong together, and to which priority level.
+ * A parsed FlowSchema, which assigns matching requests to a priority level.
  *
- * @param level the name of the level
- * @param precedence the schema with the lowest one that matches counts
- * @param by what tells its flows apart; empty when all its requests are one flow
+ * @param level the name of the priority level
+ * @param precedence the matching precedence; the lowest value wins
+ * @param by the distinguisher method; empty if all requests form one flow
  */
 record FlowSchema(String name, String uid, String level, int precedence, String by, List<Rule> rules) {
 
@@ -43,7 +43,7 @@ record FlowSchema(String name, String uid, String level, int precedence, String 
         return false;
     }
 
-    /** What its requests with the same answer have to share. */
+    /** Returns the flow distinguisher of a request. */
     String flow(Caller caller, RequestInfo request) {
         return switch (by) {
             case "ByUser" -> caller.name();
@@ -52,7 +52,7 @@ record FlowSchema(String name, String uid, String level, int precedence, String 
         };
     }
 
-    /** Some subjects, and what they ask for. */
+    /** A set of subjects and the requests that they match. */
     record Rule(List<Subject> subjects, List<Resources> resources, List<Paths> paths) {
 
         static Rule of(JsonNode rule) {
@@ -70,7 +70,9 @@ record FlowSchema(String name, String uid, String level, int precedence, String 
         }
     }
 
-    /** @param name of a user or group; of a service account with its prefix, which {@code *} may end */
+    /**
+     * @param name a user or group name, or a service account's full user name, which may end with {@code *}
+     */
     private record Subject(boolean group, String name) {
 
         static Subject of(JsonNode subject) {
@@ -131,7 +133,7 @@ record FlowSchema(String name, String uid, String level, int precedence, String 
         }
     }
 
-    /** Without a stream: every request comes by here. */
+    /** Avoids a stream, because this runs for every request. */
     private static <T> boolean any(List<T> all, Predicate<T> wanted) {
         for (T each : all) {
             if (wanted.test(each)) {

@@ -18,7 +18,8 @@ import java.util.Objects;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * Priority and fairness: says to which flow a request belongs, by the stored FlowSchemas, and gives the priority levels their seats.
+ * Implements API Priority and Fairness: classifies requests by the stored FlowSchemas, and divides seats among the
+ * priority levels.
  *
  * @see <a href="https://kubernetes.io/docs/concepts/cluster-administration/flow-control/">API Priority and Fairness</a>
  */
@@ -26,7 +27,7 @@ public final class Flows implements AutoCloseable {
 
     private static final String GROUP = "flowcontrol.apiserver.k8s.io";
 
-    /** How often levels lend and borrow at most. */
+    /** The minimum interval between borrowing adjustments. */
     private static final Duration PERIOD = Duration.ofSeconds(10);
 
     private static final int OBJECTS_PER_PLACE = 100;
@@ -41,13 +42,13 @@ public final class Flows implements AutoCloseable {
     private volatile Image image = new Image(-1, -1, List.of(), List.of(), List.of());
     private volatile long divided = System.nanoTime();
 
-    /** What follows from the objects after so many changes. */
+    /** The configuration that was derived from the objects at the given change counts. */
     private record Image(
             long schemaChanges, long levelChanges, List<Flow> flows, List<PriorityLevel> limited, List<Share> shares) {}
 
     /**
-     * @param seats of all levels together: so many requests are answered at a time
-     * @param timeout how long a request may take
+     * @param seats the total concurrency limit of all priority levels
+     * @param timeout the request timeout
      */
     public Flows(Catalog catalog, int seats, Duration timeout) {
         this.catalog = catalog;
@@ -62,12 +63,12 @@ public final class Flows implements AutoCloseable {
         return Objects.requireNonNull(catalog.find(new GroupVersionResource(GROUP, "v1", resource)));
     }
 
-    /** How long a request may take, unless it lasts as long as its client wants. */
+    /** Returns the timeout for requests that are not long-running. */
     public Duration timeout() {
         return timeout;
     }
 
-    /** The flow of the first schema that matches. */
+    /** Returns the flow of the first matching FlowSchema. */
     public Flow of(Caller caller, RequestInfo request) {
         List<Flow> flows = image().flows();
         for (Flow flow : flows) {
@@ -78,7 +79,7 @@ public final class Flows implements AutoCloseable {
         return flows.getLast();
     }
 
-    /** How many places a request takes: long lists take several. */
+    /** Estimates how many seats a request occupies. Large lists occupy several. */
     public int width(RequestInfo request) {
         if (!request.verb().equals("list") || !request.name().isEmpty()) {
             return 1;
@@ -141,7 +142,7 @@ public final class Flows implements AutoCloseable {
         return cache(served).list(served.stored().prefix()).objects();
     }
 
-    /** Done when somebody finds no seat, which is when it matters. */
+    /** Redistributes the seats. Runs only when a request finds no free seat. */
     private void divideAgain() {
         if (System.nanoTime() - divided >= PERIOD.toNanos()) {
             divide();
@@ -159,7 +160,7 @@ public final class Flows implements AutoCloseable {
         }
     }
 
-    /** Takes its seats out of the metrics, which all servers of this JVM share. */
+    /** Removes this server's seats from the metrics, which all servers in the JVM share. */
     @Override
     public synchronized void close() {
         known.values().forEach(level -> level.seats(0));

@@ -4,20 +4,22 @@ import java.util.Arrays;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * Deals each flow its own few queues of many, so that a flow that fills all of its queues leaves most other flows one at least.
+ * Shuffle sharding: assigns each flow a small subset of the queues, so that a flow that fills its own queues leaves
+ * most other flows at least one.
  *
- * @see <a href="https://aws.amazon.com/builders-library/workload-isolation-using-shuffle-sharding/">Shuffle sharding</a>
+ * @see <a href="https://aws.amazon.com/builders-library/workload-isolation-using-shuffle-sharding/">Shuffle
+ *     sharding</a>
  */
 final class Hand {
 
-    /** Nobody outside can find out which names share queues. */
+    /** A random seed, so that clients cannot predict which flows share queues. */
     private static final long SECRET = ThreadLocalRandom.current().nextLong();
 
     private static final long PRIME = 0x100000001b3L;
 
     private Hand() {}
 
-    /** Different queues, the same each time for the same flow. */
+    /** Returns distinct queue indexes, which are stable for a given flow. */
     static int[] of(String schema, String flow, int queues, int size) {
         long rest = mixed(hash(hash(SECRET, schema) * PRIME, flow));
         int[] hand = new int[Math.min(size, queues)];

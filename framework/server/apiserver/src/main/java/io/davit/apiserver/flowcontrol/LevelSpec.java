@@ -5,13 +5,13 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What a PriorityLevelConfiguration says.
+ * A parsed PriorityLevelConfiguration.
  *
  * @param exempt whether its requests never wait
- * @param shares of the seats
- * @param lendable how many percent of its seats others may have while it does not need them
- * @param borrowing how many percent of its seats it may have beside them; null for any number
- * @param queues 0 where requests are refused rather than queued
+ * @param shares the nominal concurrency shares
+ * @param lendable the percentage of its seats that other levels may borrow while they are unused
+ * @param borrowing the borrowing limit, as a percentage of its own seats; null for no limit
+ * @param queues the number of queues; 0 if excess requests are rejected
  */
 record LevelSpec(
         String name,
@@ -24,7 +24,7 @@ record LevelSpec(
         int handSize,
         int queueLength) {
 
-    /** For requests that no schema matches, which happens only when somebody has deleted the last one. */
+    /** The fallback for requests that match no FlowSchema, which only happens if the catch-all schema was deleted. */
     static final LevelSpec CATCH_ALL = new LevelSpec("catch-all", "", false, 5, 0, null, 0, 0, 0);
 
     static LevelSpec of(ObjectNode object) {

@@ -15,17 +15,18 @@ import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.MonoSink;
 
 /**
- * The seats of a priority level, and the requests that wait for them.
+ * The seats and queues of a priority level.
  *
- * <p>Its queues take turns by how much seat time each has had: the one that has had the least comes first. A queue that was empty begins
- * where the others are, so that nobody saves up turns. How long a request will take is estimated when it gets its seat, and put right when it leaves it.
+ * <p>Uses fair queuing: the queue that has consumed the least seat time is served first. An empty queue restarts at the
+ * current virtual time, so it cannot accumulate credit. A request's duration is estimated at dispatch and corrected on
+ * completion.
  */
 final class PriorityLevel {
 
-    /** How much the newest request counts in what is usual. */
+    /** The weight of the latest request in the moving average of durations. */
     private static final double NEWEST = 0.1;
 
-    /** How much a need of the past still counts after each period. */
+    /** The decay factor of past demand per adjustment period. */
     private static final double MEMORY = 0.977;
 
     private final Map<Integer, Queue> queues = new HashMap<>();
@@ -42,7 +43,7 @@ final class PriorityLevel {
     private double now;
     private double usual = 1e6;
 
-    /** Requests that wait one behind the other. */
+    /** A FIFO queue of waiting requests. */
     static final class Queue {
 
         private final int index;
@@ -68,7 +69,7 @@ final class PriorityLevel {
         spec = other;
     }
 
-    /** A seat for a request that need not wait; null when there is none. */
+    /** Returns a seat if the request need not wait, otherwise null. */
     @Nullable
     Seat take(FlowCells cells, int width) {
         synchronized (this) {
@@ -81,7 +82,7 @@ final class PriorityLevel {
     }
 
     private boolean fits(int width) {
-        // a request that is wider than the level gets it for itself
+        // a request that is wider than the level runs alone
         return taken + width <= seats || (taken == 0 && seats > 0);
     }
 
@@ -124,7 +125,7 @@ final class PriorityLevel {
         }
     }
 
-    /** Gives free seats to those whose turn it is. */
+    /** Dispatches queued requests to free seats. */
     private List<Waiter> call() {
         List<Waiter> called = new ArrayList<>();
         while (!waiting.isEmpty() && fits(waiting.first().line.getFirst().width)) {
@@ -156,9 +157,9 @@ final class PriorityLevel {
     }
 
     /**
-     * Puts a request into the shortest queue of its flow; null when even that one is full.
+     * Adds a request to the shortest queue of its flow. Returns null if that queue is full.
      *
-     * @param thread where the request goes on
+     * @param thread the executor on which the request resumes
      */
     @Nullable
     Waiter join(String schema, String flow, FlowCells cells, int width, Executor thread, MonoSink<Seat> sink) {
@@ -185,14 +186,14 @@ final class PriorityLevel {
             wanted += width;
             peak = Math.max(peak, taken + wanted);
             cells.waiting.increment();
-            // a seat may have become free since the request has looked
+            // a seat may have been freed since the request last checked
             next = call();
         }
         tell(next);
         return waiter;
     }
 
-    /** The request does not wait any longer. False when it has got a seat already. */
+    /** Removes a request from its queue. Returns false if it was already dispatched. */
     synchronized boolean leave(Waiter waiter) {
         if (waiter.seat != null || !waiter.queue.line.remove(waiter)) {
             return false;
@@ -207,7 +208,7 @@ final class PriorityLevel {
         return true;
     }
 
-    /** The most seats that were needed at a time since this was last asked. */
+    /** Returns the peak seat demand since the previous call. */
     synchronized int peak() {
         int most = peak;
         peak = taken + wanted;
@@ -219,7 +220,7 @@ final class PriorityLevel {
         return need;
     }
 
-    /** It has so many seats now. */
+    /** Sets the current concurrency limit. */
     void seats(int number) {
         List<Waiter> next;
         synchronized (this) {

@@ -2,10 +2,10 @@ package io.davit.apiserver.flowcontrol;
 
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** What a request keeps while it is answered; a watch, only until it has begun. */
+/** The seats that a request holds while it executes. A watch holds them only during initialization. */
 public final class Seat {
 
-    /** Of requests that need none. */
+    /** The no-op seat of requests that need none. */
     public static final Seat NONE = new Seat(() -> {});
 
     private final AtomicBoolean taken = new AtomicBoolean(true);
@@ -15,7 +15,7 @@ public final class Seat {
         this.whenFree = whenFree;
     }
 
-    /** Somebody else may have it now; only the first call counts. */
+    /** Releases the seat. Only the first call has an effect. */
     public void free() {
         if (this != NONE && taken.compareAndSet(true, false)) {
             whenFree.run();

@@ -4,13 +4,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The seats of one priority level: those that are its own, how few it keeps, and how many it may have.
+ * The nominal, minimum and maximum concurrency limits of a priority level.
  *
- * @see <a href="https://kubernetes.io/docs/concepts/cluster-administration/flow-control/#seat-borrowing">Seat borrowing</a>
+ * @see <a href="https://kubernetes.io/docs/concepts/cluster-administration/flow-control/#seat-borrowing">Seat
+ *     borrowing</a>
  */
 record Share(int nominal, int least, int most) {
 
-    /** @param all the shares of all levels */
+    /**
+     * @param all the sum of the shares of all levels
+     */
     static Share of(LevelSpec level, int seats, long all) {
         int nominal = all == 0 ? 0 : (int) Math.ceilDiv((long) seats * level.shares(), all);
         return new Share(
@@ -28,13 +31,14 @@ record Share(int nominal, int least, int most) {
     }
 
     /**
-     * Divides the seats of all levels anew, by what each has needed.
+     * Redistributes the seats among all levels according to demand.
      *
-     * <p>A level has at least what it needed of its own seats, and then all get the same multiple of their needs, within their bounds. That
-     * multiple is found by bisection: the sum grows with it.
+     * <p>Each level gets at least its peak demand, up to its nominal limit. Beyond that, all levels get the same
+     * multiple of their demand, within their limits. The total is monotonic in that multiple, so it is found by
+     * bisection.
      *
-     * @param peaks the most seats that each needed of late
-     * @param needs the same, but slow to forget
+     * @param peaks the recent peak demand of each level
+     * @param needs the smoothed demand of each level
      */
     static int[] divide(List<Share> shares, int[] peaks, double[] needs) {
         int seats = shares.stream().mapToInt(Share::nominal).sum();
@@ -65,7 +69,7 @@ record Share(int nominal, int least, int most) {
 
     private double at(double multiple, int peak, double need) {
         int floor = Math.max(least, Math.min(nominal, peak));
-        // one who needs nothing gets what nobody else does
+        // a level without demand gets the leftover seats
         double wanted = multiple * Math.max(Math.max(need, floor), 0.001);
         return Math.clamp(wanted, floor, Math.max(floor, most));
     }

@@ -4,7 +4,7 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.MonoSink;
 
-/** A request that waits for its turn. All but the telling belongs to the lock of its priority level. */
+/** A queued request. All state is guarded by the lock of its priority level, except for the dispatch notification. */
 final class Waiter {
 
     final FlowCells cells;
@@ -18,7 +18,9 @@ final class Waiter {
     @Nullable
     Seat seat;
 
-    /** @param thread where the request goes on */
+    /**
+     * @param thread the executor on which the request resumes
+     */
     Waiter(FlowCells cells, int width, PriorityLevel.Queue queue, Executor thread, MonoSink<Seat> sink) {
         this.cells = cells;
         this.width = width;
@@ -27,7 +29,7 @@ final class Waiter {
         this.sink = sink;
     }
 
-    /** It is its turn. Whoever has freed the seat has other things to do than to answer it. */
+    /** Resumes the request on its own executor, not on the thread that freed the seat. */
     void tell(Seat itsSeat) {
         try {
             thread.execute(() -> sink.success(itsSeat));

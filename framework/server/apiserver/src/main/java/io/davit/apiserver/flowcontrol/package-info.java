@@ -1,4 +1,4 @@
-/** How many requests are answered at a time, whose come first, and that nobody's crowd out those of others. */
+/** API Priority and Fairness: concurrency limits, priority levels and fair queuing. */
 @NullMarked
 package io.davit.apiserver.flowcontrol;
 

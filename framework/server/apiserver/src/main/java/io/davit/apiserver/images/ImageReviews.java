@@ -16,9 +16,11 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Asks another server with an {@code ImageReview}, and remembers its answers.
+ * Sends {@code ImageReview} requests to the image policy backend and caches the results.
  *
- * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/admission-controllers/#request-payloads">Request payloads</a>
+ * @see <a
+ *     href="https://kubernetes.io/docs/reference/access-authn-authz/admission-controllers/#request-payloads">Request
+ *     payloads</a>
  */
 public final class ImageReviews implements ImagePolicy {
 
@@ -32,11 +34,11 @@ public final class ImageReviews implements ImagePolicy {
     private final KnownAnswers<JsonNode> known;
 
     /**
-     * Whom to ask, and what follows.
+     * The configuration of the backend.
      *
-     * @param allowed how long it is remembered that images may run; zero for not at all
-     * @param refused the same where they may not
-     * @param allowsFailures whether images may run when the server cannot be asked
+     * @param allowed the cache TTL of approvals; zero disables caching
+     * @param refused the cache TTL of denials
+     * @param allowsFailures whether images are allowed when the backend is unavailable
      */
     public record Settings(WebhookTarget target, Duration allowed, Duration refused, boolean allowsFailures) {}
 

@@ -1,4 +1,4 @@
-/** Asks another server which images may run. */
+/** The client of the ImagePolicyWebhook backend. */
 @NullMarked
 package io.davit.apiserver.images;
 

@@ -25,10 +25,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lets in the users of other issuers, and anonymous ones, as a file says that kube-apiserver reads, too.
+ * A parsed AuthenticationConfiguration file in kube-apiserver's format. Authenticates the JWTs of external issuers, and
+ * configures anonymous access.
  *
- * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/authentication/#using-authentication-configuration">Using Authentication
- *     Configuration</a>
+ * @see <a
+ *     href="https://kubernetes.io/docs/reference/access-authn-authz/authentication/#using-authentication-configuration">Using
+ *     Authentication Configuration</a>
  */
 final class AuthenticationConfiguration implements Authenticator {
 
@@ -45,7 +47,9 @@ final class AuthenticationConfiguration implements Authenticator {
         this.anonymous = anonymous;
     }
 
-    /** @throws ConfigurationException that tells of all mistakes at once */
+    /**
+     * @throws ConfigurationException listing all errors
+     */
     static AuthenticationConfiguration parse(String text, Clock clock) {
         FieldErrors errors = new FieldErrors();
         Section root = ConfigurationText.read(text, "AuthenticationConfiguration", errors);
@@ -101,7 +105,7 @@ final class AuthenticationConfiguration implements Authenticator {
         return path -> enabled && (paths.isEmpty() || paths.contains(path));
     }
 
-    /** What anonymous users may ask for; null when the file does not say. */
+    /** Returns the paths that allow anonymous access, or null if the file does not configure it. */
     @Nullable
     Predicate<String> anonymous() {
         return anonymous;
@@ -122,7 +126,7 @@ final class AuthenticationConfiguration implements Authenticator {
         T of(JwtUsers users, JWSObject token);
     }
 
-    /** Null when the token is of no issuer that is known. Nothing that it says is believed yet. */
+    /** Selects the issuer by the token's unverified claims. Returns null if the issuer is unknown. */
     private <T> @Nullable T ask(Credentials shown, Question<T> question) {
         if (issuers.isEmpty() || shown.token().indexOf('.') < 0) {
             return null;
@@ -146,7 +150,7 @@ final class AuthenticationConfiguration implements Authenticator {
         }
     }
 
-    /** Whoever cannot log in needs the reason, which the answer does not give. Not more than one in ten seconds is told. */
+    /** Logs why a token was rejected, since the response does not say. Logs at most once every ten seconds. */
     private void tell(String issuer, RefusedToken refused) {
         long last = told.get();
         long now = System.nanoTime();

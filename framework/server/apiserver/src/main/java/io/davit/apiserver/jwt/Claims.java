@@ -17,7 +17,7 @@ final class Claims {
         return claim.asString();
     }
 
-    /** A string or a list of strings; none of a null, an empty one or nothing at all. */
+    /** Reads a string or a list of strings. A null, empty or missing value yields an empty list. */
     static List<String> texts(JsonNode value, String what) {
         if (value.isMissingNode() || value.isNull()) {
             return List.of();

@@ -12,10 +12,10 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Lets in whom an authentication configuration names, and follows the file that it is in. */
+/** Authenticates users according to an AuthenticationConfiguration file, which is reloaded when it changes. */
 public final class ConfiguredUsers implements Authenticator, AutoCloseable {
 
-    /** As long as kube-apiserver remembers them. */
+    /** The cache TTL of authenticated tokens, as in kube-apiserver. */
     private static final Duration REMEMBERED = Duration.ofSeconds(10);
 
     private final FollowedFile<Current> file;
@@ -27,10 +27,10 @@ public final class ConfiguredUsers implements Authenticator, AutoCloseable {
     }
 
     /**
-     * Reads the file, and then again and again.
+     * Loads the file and starts polling it.
      *
-     * @param file gives the text, or fails with a message that tells why it cannot
-     * @throws ConfigurationException when the text has mistakes; the message tells all of them
+     * @param file supplies the text, or throws with a descriptive message
+     * @throws ConfigurationException listing all errors, if the configuration is invalid
      */
     public static ConfiguredUsers follow(Supplier<String> file, Clock clock) {
         return follow(file, clock, FollowedFile.USUAL);
@@ -41,12 +41,12 @@ public final class ConfiguredUsers implements Authenticator, AutoCloseable {
                 FollowedFile.start("authentication configuration", file, text -> read(text, clock), every));
     }
 
-    /** Whether the file says who may be anonymous. */
+    /** Returns whether the file configures anonymous access. */
     public boolean saysWhoMayBeAnonymous() {
         return file.now().configuration.anonymous() != null;
     }
 
-    /** Whether anonymous users may ask for the path; true where the file does not say. */
+    /** Returns whether anonymous users may request the path; true if the file does not configure anonymous access. */
     public boolean allowsAnonymous(String path) {
         Predicate<String> allowed = file.now().configuration.anonymous();
         return allowed == null || allowed.test(path);

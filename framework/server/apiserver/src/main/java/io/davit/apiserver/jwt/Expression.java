@@ -16,10 +16,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/** A CEL expression over the claims of a token, or over the user that they make. */
+/** A CEL expression over a token's claims, or over the user that is mapped from them. */
 final class Expression {
 
-    /** {@code claims}: a map, since each issuer has its own. */
+    /** Declares {@code claims} as a map, because claims vary by issuer. */
     private static final Declarations CLAIMS = Declarations.none().with("claims", Type.map(Type.STRING, Type.DYN));
 
     private static final Declarations USER = Declarations.none().with("user", PolicyTypes.USER_INFO);
@@ -32,17 +32,17 @@ final class Expression {
         this.program = program;
     }
 
-    /** One that makes a value out of claims; null, and an error, when it cannot be compiled. */
+    /** Compiles a claim mapping. Records an error and returns null if it does not compile. */
     static @Nullable Expression mapping(String text, FieldPath path, FieldErrors errors) {
         return compile(text, "claims", CLAIMS, List.of(), path, errors);
     }
 
-    /** One that claims have to fulfil. */
+    /** Compiles a claim validation rule. */
     static @Nullable Expression claimRule(String text, FieldPath path, FieldErrors errors) {
         return compile(text, "claims", CLAIMS, List.of(Type.BOOL), path, errors);
     }
 
-    /** One that users have to fulfil. */
+    /** Compiles a user validation rule. */
     static @Nullable Expression userRule(String text, FieldPath path, FieldErrors errors) {
         return compile(text, "user", USER, List.of(Type.BOOL), path, errors);
     }
@@ -71,7 +71,7 @@ final class Expression {
         return value(input, budget).isTrue();
     }
 
-    /** A text. */
+    /** Evaluates the expression to a string. */
     String text(JsonNode input, Budget budget) {
         Value value = value(input, budget);
         String text = value.text();
@@ -81,7 +81,7 @@ final class Expression {
         return text;
     }
 
-    /** A text or several; none of an empty one, or of null. */
+    /** Evaluates the expression to a string or a list of strings. An empty string or null yields an empty list. */
     List<String> texts(JsonNode input, Budget budget) {
         return Claims.texts(value(input, budget).toJson(), "an expression");
     }

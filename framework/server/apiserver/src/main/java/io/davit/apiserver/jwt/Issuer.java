@@ -14,9 +14,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Who signs tokens, and for whom.
+ * A JWT issuer and its accepted audiences.
  *
- * @param audiences one of which a token must be for
+ * @param audiences a token must match at least one of these
  */
 record Issuer(String url, Set<String> audiences, IssuerKeys keys) {
 

@@ -27,11 +27,11 @@ import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The keys of an issuer, as its discovery document tells where they are.
+ * Fetches an issuer's signing keys through OpenID Connect discovery.
  *
- * @param issuer as its tokens name it
- * @param document where the discovery document is
- * @param authorities whom to trust; none for those that the machine trusts
+ * @param issuer the {@code iss} claim of its tokens
+ * @param document the URL of the discovery document
+ * @param authorities the trusted CAs; empty for the system trust store
  * @see <a href="https://openid.net/specs/openid-connect-discovery-1_0.html#ProviderConfig">OpenID Connect Discovery</a>
  */
 record IssuerKeys(String issuer, URI document, List<X509Certificate> authorities)
@@ -39,17 +39,17 @@ record IssuerKeys(String issuer, URI document, List<X509Certificate> authorities
 
     private static final Logger LOG = LoggerFactory.getLogger(IssuerKeys.class);
 
-    /** How long keys are used before they are asked for again; a token with an unknown key makes that earlier, but not often. */
+    /** The cache TTL of the keys. A token with an unknown key triggers an earlier, rate-limited refresh. */
     private static final Duration FRESH = Duration.ofMinutes(5);
 
     private static final Duration SELDOM = Duration.ofSeconds(10);
 
-    /** How long they are used while the issuer does not answer. */
+    /** How long cached keys are used while the issuer is unavailable. */
     private static final Duration STALE = Duration.ofHours(1);
 
     private static final Duration PATIENCE = Duration.ofSeconds(10);
 
-    /** The same keys, remembered. */
+    /** Returns a caching source of these keys. */
     JWKSource<SecurityContext> remembered() {
         return JWKSourceBuilder.create(this)
                 .cache(FRESH.toMillis(), 2 * PATIENCE.toMillis())
@@ -72,10 +72,10 @@ record IssuerKeys(String issuer, URI document, List<X509Certificate> authorities
 
     @Override
     public void close() {
-        // no connection is kept
+        // no connection is kept open
     }
 
-    /** Asks the issuer, for 20 seconds at most. */
+    /** Fetches the keys, taking at most 20 seconds. */
     private JWKSet fetch() throws IOException {
         try (HttpClient client = HttpClient.newBuilder()
                 .sslContext(ClientTls.trusting(authorities, null))

@@ -22,10 +22,10 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The users of one issuer: an entry of {@code jwt}. */
+/** Authenticates the tokens of one issuer, as configured by an entry of {@code jwt}. */
 final class JwtUsers {
 
-    /** All that are asymmetric: with a shared secret, whoever can check tokens could make them. */
+    /** Only asymmetric algorithms: with a shared secret, anyone who can verify tokens could forge them. */
     private static final Set<JWSAlgorithm> ALGORITHMS = Set.of(
             JWSAlgorithm.RS256,
             JWSAlgorithm.RS384,
@@ -59,7 +59,7 @@ final class JwtUsers {
         signatures.setJWSKeySelector(
                 new JWSVerificationKeySelector<>(ALGORITHMS, issuer.keys().remembered()));
         signatures.setJWSTypeVerifier((type, context) -> {
-            // issuers call ID and access tokens differently; the audience tells whom they are for
+            // issuers use different types for ID and access tokens; the audience identifies the recipient
         });
     }
 
@@ -74,7 +74,7 @@ final class JwtUsers {
         return new JwtUsers(issuer, claimRules, mapping, userRules, clock);
     }
 
-    /** Anybody may claim an address that nobody has verified. */
+    /** An email address must be verified, or anyone could claim it. */
     private static void checkEmail(Section section, String username) {
         if (!EMAIL.matcher(username).find() || VERIFIED.matcher(username).find()) {
             return;
@@ -99,7 +99,7 @@ final class JwtUsers {
         return issuer;
     }
 
-    /** Whom the token stands for. It may have to wait for the issuer's keys. */
+    /** Returns the token's user. May block while fetching the issuer's keys. */
     Caller user(JWSObject token) {
         ObjectNode claims = verified(token);
         check(claims);

@@ -7,16 +7,18 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * How a part of a user is made out of claims: from one of them, with a prefix, or by an expression.
+ * Maps claims to one user attribute, either from a single claim with a prefix or with an expression.
  *
- * @param claim empty with an expression, or when there is nothing to map
+ * @param claim empty if an expression is used or nothing is mapped
  */
 record Mapping(String claim, String prefix, @Nullable Expression expression) {
 
     private static final String EMAIL = "email";
     private static final String VERIFIED = "email_verified";
 
-    /** @param prefixed whether a claim needs a prefix, which may be empty */
+    /**
+     * @param prefixed whether a claim requires a prefix, which may be empty
+     */
     static Mapping read(Section section, boolean prefixed) {
         String claim = section.text("claim");
         String text = section.text("expression");

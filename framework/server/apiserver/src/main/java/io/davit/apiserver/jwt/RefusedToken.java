@@ -1,6 +1,6 @@
 package io.davit.apiserver.jwt;
 
-/** A token of a known issuer does not let in its owner. The message says why, without showing the token. */
+/** Thrown when a token from a known issuer is rejected. The message gives the reason and never contains the token. */
 final class RefusedToken extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * What claims or users have to fulfil: an expression, or a claim that must have one value.
+ * A claim or user validation rule: either an expression, or a claim with a required value.
  *
- * @param message what the log says of those that do not
+ * @param message logged when the rule is violated
  */
 record Rule(String claim, String requiredValue, @Nullable Expression expression, String message) {
 
@@ -78,7 +78,7 @@ record Rule(String claim, String requiredValue, @Nullable Expression expression,
         }
     }
 
-    /** Refuses claims, or a user, that do not fulfil it. */
+    /** Throws if the claims or the user violate the rule. */
     void check(JsonNode input, Budget budget) {
         if (expression != null && !expression.holds(input, budget)) {
             throw new RefusedToken("a rule does not hold: " + message);

@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 
-/** How claims make a user: {@code claimMappings}. */
+/** Maps claims to a user, as configured by {@code claimMappings}. */
 record UserMapping(Mapping username, Mapping groups, Mapping uid, Map<String, Expression> extra) {
 
     private static final Pattern KEY = Pattern.compile("[a-z0-9]([-a-z0-9.]*[a-z0-9])?/[^%]+");

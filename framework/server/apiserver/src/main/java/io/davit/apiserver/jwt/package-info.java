@@ -1,4 +1,4 @@
-/** Users by the JSON Web Tokens of other issuers, as an AuthenticationConfiguration describes them. */
+/** JWT authentication for external issuers, configured by an AuthenticationConfiguration. */
 @NullMarked
 package io.davit.apiserver.jwt;
 

@@ -4,8 +4,9 @@ import org.springframework.http.HttpHeaders;
 import reactor.core.publisher.Flux;
 
 /**
- * The answer to a {@link LocalRequest}.
+ * The response to a {@link LocalRequest}.
  *
- * @param body must be subscribed to once: the request ends when it completes or is cancelled. Its arrays may be shared and must not be changed
+ * @param body must be subscribed to once: the request ends when it completes or is cancelled. Its arrays may be shared
+ *     and must not be changed
  */
 public record LocalAnswer(int code, HttpHeaders headers, Flux<byte[]> body) {}

@@ -16,7 +16,9 @@ import org.springframework.util.LinkedMultiValueMap;
 import org.springframework.util.MultiValueMap;
 import reactor.core.publisher.Flux;
 
-/** A request from a client in the same process. It has no client certificate, and the audit sees it come from the loopback address. */
+/**
+ * A request from a client in the same process. It has no client certificate, and is audited with the loopback address.
+ */
 public final class LocalRequest extends AbstractServerHttpRequest {
 
     /** The real target is in a header, as for requests from the network. */
@@ -37,7 +39,7 @@ public final class LocalRequest extends AbstractServerHttpRequest {
         return body;
     }
 
-    /** Where the request continues after it had to wait, such as for a seat. */
+    /** Returns the event loop on which the request resumes after waiting, for example for a seat. */
     public EventLoop eventLoop() {
         return eventLoop;
     }

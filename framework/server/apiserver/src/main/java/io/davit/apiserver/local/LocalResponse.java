@@ -10,7 +10,7 @@ import org.springframework.http.server.reactive.AbstractServerHttpResponse;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** Hands the answer to a client in the same process. The body is produced only as fast as the client asks for it. */
+/** Delivers the response to a client in the same process. The body is produced on demand. */
 public final class LocalResponse extends AbstractServerHttpResponse {
 
     private final CompletableFuture<LocalAnswer> answer;
@@ -21,7 +21,7 @@ public final class LocalResponse extends AbstractServerHttpResponse {
         this.answer = answer;
     }
 
-    /** Sends the status and the headers at once. Completes when the client has taken the whole body, or wants no more of it. */
+    /** Sends the status and headers immediately. Completes when the client has consumed or cancelled the body. */
     public Mono<Void> send(Publisher<byte[]> body) {
         return Mono.create(end -> {
             HttpStatusCode code = getStatusCode();
@@ -38,7 +38,7 @@ public final class LocalResponse extends AbstractServerHttpResponse {
         });
     }
 
-    /** Whether an answer has begun, or the client no longer waits for one. */
+    /** Returns whether the response has started or the client has stopped waiting. */
     @Override
     public boolean isCommitted() {
         return answer.isDone();

@@ -20,7 +20,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.DoubleStream;
 
-/** Hands over what {@link Metrics} has counted. */
+/** Exports {@link Metrics} to the Prometheus client library. */
 final class CountedHere implements MultiCollector {
 
     private final List<Metric<?>> metrics;
@@ -46,7 +46,7 @@ final class CountedHere implements MultiCollector {
     }
 
     private static MetricSnapshot snapshot(Counter counter) {
-        // the library adds the end of the name again
+        // the library appends the suffix again
         CounterSnapshot.Builder all = CounterSnapshot.builder()
                 .name(counter.name().replaceFirst("_total$", ""))
                 .help(counter.help());

@@ -21,15 +21,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The documents at {@code /metrics} and {@code /metrics/slis}, in the format that their reader prefers. What they take is loaded when somebody asks
- * for the first time.
+ * Renders {@code /metrics} and {@code /metrics/slis} in the format that the client accepts. The required classes are
+ * loaded on the first scrape.
  */
 public final class Exposition {
 
     private static final String ALL = "/metrics";
     private static final String HEALTH = "/metrics/slis";
 
-    /** Where these documents are. */
+    /** The paths of the metrics endpoints. */
     public static final List<String> PATHS = List.of(ALL, HEALTH);
 
     private final Catalog catalog;
@@ -41,7 +41,7 @@ public final class Exposition {
         this.health = health;
     }
 
-    /** Where other parts of the process register what they count, to have it shown at {@code /metrics}. */
+    /** Returns the registry in which other components of the process register metrics for {@code /metrics}. */
     public synchronized PrometheusRegistry registry() {
         PrometheusRegistry known = registry;
         if (known == null) {
@@ -59,7 +59,7 @@ public final class Exposition {
         return known;
     }
 
-    /** The numbers of now. */
+    /** Renders the current values. */
     public Document document(String path, String accept) {
         ExpositionFormatWriter writer = ExpositionFormats.init().findWriter(accept);
         EscapingScheme escaping = EscapingScheme.fromAcceptHeader(accept);

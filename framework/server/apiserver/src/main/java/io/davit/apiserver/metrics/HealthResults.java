@@ -7,7 +7,7 @@ import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapsho
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 
-/** Each health check as a number: 1 when all is well. */
+/** Exports each health check as a gauge that is 1 when healthy. */
 final class HealthResults implements Collector {
 
     private final Health health;

@@ -4,7 +4,7 @@ import io.davit.apiserver.tracing.Span;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatusCode;
 
-/** Measures one request, from when it was read until its answer has ended. */
+/** Measures one request, from parsing until the response completes. */
 public final class Measurement {
 
     private final long began;
@@ -21,13 +21,13 @@ public final class Measurement {
         this.meters = meters;
     }
 
-    /** The request counts as one of these. Before it is known what a request is about, it counts for nothing. */
+    /** Selects the meters for the request. A request is not counted until this is called. */
     public void begin(RequestMeters alike) {
         meters = alike;
         alike.begin();
     }
 
-    /** The request is a part of a trace. */
+    /** Attaches the request's trace span. */
     public void trace(Span its) {
         span = its;
     }
@@ -36,12 +36,15 @@ public final class Measurement {
         return span;
     }
 
-    /** The answer has so many bytes. */
+    /** Records the response size. */
     public void size(long bytes) {
         size = bytes;
     }
 
-    /** What lasts longer than the answer, as a WebSocket does: whoever takes it over ends it. */
+    /**
+     * Transfers ownership for work that outlives the response, such as a WebSocket. The new owner must end the
+     * measurement.
+     */
     public Measurement takeOver() {
         Measurement rest = new Measurement(began, meters);
         rest.span = span;
@@ -50,7 +53,9 @@ public final class Measurement {
         return rest;
     }
 
-    /** @param code null when the client went before there was one */
+    /**
+     * @param code null if the client disconnected before a status was set
+     */
     public void end(@Nullable HttpStatusCode code) {
         span.end(code == null ? 0 : code.value());
         span = Span.NONE;

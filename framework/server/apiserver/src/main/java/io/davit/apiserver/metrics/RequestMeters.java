@@ -14,10 +14,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatusCode;
 
 /**
- * The cells that requests of one kind are counted in.
+ * The time series for requests with the same labels.
  *
- * <p>A request needs one look-up, and then adds to a few numbers. Meters of Micrometer would take several times as long, and half a second of each
- * first start in a test: so the numbers are kept here, and handed to its registry when somebody asks for them.
+ * <p>Recording a request takes one lookup and a few additions. Micrometer's meters would be several times slower and
+ * add half a second to the first start in a test, so the values are kept here and exported on each scrape.
  */
 public final class RequestMeters {
 
@@ -34,9 +34,9 @@ public final class RequestMeters {
     private final Map<HttpStatusCode, LongAdder> codes = new ConcurrentHashMap<>();
 
     /**
-     * What requests are told apart by.
+     * The labels of a request.
      *
-     * @param scope {@code resource}, {@code namespace} or {@code cluster}; empty for what is no resource
+     * @param scope {@code resource}, {@code namespace} or {@code cluster}; empty for non-resource requests
      */
     private record Kind(
             String verb,
@@ -50,7 +50,7 @@ public final class RequestMeters {
             return new Kind(verb, resource, request.subresource(), scopeOf(request), "apiserver", dryRun);
         }
 
-        /** Followed by more values. */
+        /** Returns the label values, followed by the given ones. */
         String[] labels(String... more) {
             return Stream.concat(
                             Stream.of(
@@ -79,20 +79,20 @@ public final class RequestMeters {
     }
 
     /**
-     * Of requests to a resource that is served, with a subresource that it has.
+     * Returns the meters for a served resource and one of its subresources.
      *
-     * @param verb as {@link #verb} says it
+     * @param verb as returned by {@link #verb}
      */
     public static RequestMeters of(String verb, RequestInfo request, ServedVersion served, boolean dryRun) {
         return of(Kind.of(verb, request, served.definition().resource(), dryRun ? "All" : ""));
     }
 
-    /** Of requests to a path that is no resource, whatever the method. There must be few such paths. */
+    /** Returns the meters for a non-resource path, regardless of the method. The set of paths must be small. */
     public static RequestMeters ofPath(String path) {
         return of(new Kind("GET", NONE, path, "", "", ""));
     }
 
-    /** Of requests for what is not there. */
+    /** Returns the meters for resources that are not served. */
     public static RequestMeters ofUnserved(String verb) {
         return of(new Kind(verb, NONE, "", "", "apiserver", ""));
     }
@@ -105,7 +105,7 @@ public final class RequestMeters {
         return KNOWN.size() < MOST ? KNOWN.computeIfAbsent(kind, RequestMeters::new) : new RequestMeters(kind);
     }
 
-    /** The verb of kube-apiserver's metrics, which is nearly the method of HTTP. */
+    /** Returns the verb used in kube-apiserver's metrics, which is usually the HTTP method. */
     public static String verb(String verb, boolean apply) {
         return switch (verb) {
             case "get" -> "GET";
@@ -152,7 +152,7 @@ public final class RequestMeters {
                 code, any -> Metrics.REQUESTS.with(kind.labels(kind.dryRun, Integer.toString(code.value()))));
     }
 
-    /** Counts a request that a limit of the server has refused or ended. */
+    /** Counts a request that was rejected or terminated by a server limit. */
     public static void terminated(String verb, RequestInfo request, String code) {
         Metrics.TERMINATED_REQUESTS
                 .with(Kind.of(verb, request, request.groupVersionResource(), "").labels(code))

@@ -12,7 +12,10 @@ import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.util.stream.Stream;
 
-/** How many objects are stored of each resource, under kube-apiserver's present name and its former one. */
+/**
+ * Exports the number of stored objects per resource, under both the current and the deprecated metric name of
+ * kube-apiserver.
+ */
 final class StoredObjects implements MultiCollector {
 
     private static final String HELP = "Stored objects.";

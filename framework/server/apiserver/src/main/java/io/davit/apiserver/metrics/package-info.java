@@ -1,4 +1,4 @@
-/** What {@code /metrics} tells of requests, stored objects and the process. */
+/** Prometheus metrics for requests, stored objects and the process. */
 @NullMarked
 package io.davit.apiserver.metrics;
 

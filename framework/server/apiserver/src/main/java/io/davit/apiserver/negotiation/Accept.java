@@ -9,7 +9,7 @@ import java.util.Map;
 /**
  * One clause of an {@code Accept} header (RFC 9110, 12.5.1).
  *
- * <p>Clauses that cannot be read are left out, and so are parameters that are not {@code name=value}.
+ * <p>Malformed clauses are ignored, as are parameters that are not {@code name=value}.
  */
 record Accept(String type, String subtype, double quality, Map<String, String> parameters) {
 
@@ -19,7 +19,7 @@ record Accept(String type, String subtype, double quality, Map<String, String> p
             .thenComparing((Accept clause) -> clause.type.equals("*"))
             .thenComparing((Accept clause) -> clause.subtype.equals("*"));
 
-    /** The clauses of a header, best first. */
+    /** Parses a header into its clauses, most preferred first. */
     static List<Accept> parse(String header) {
         List<Accept> clauses = new ArrayList<>();
         for (String part : header.split(",")) {
@@ -58,7 +58,7 @@ record Accept(String type, String subtype, double quality, Map<String, String> p
         clauses.add(new Accept(type, everything ? "*" : names[1].strip(), quality, parameters));
     }
 
-    /** Two parts; one separator at the end of the second does not count, more text makes more parts. */
+    /** Splits the text into a pair. One trailing separator is ignored; further text yields more parts. */
     private static String[] pair(String text, String separator) {
         String[] parts = text.split(separator, 3);
         return switch (parts.length) {
@@ -68,7 +68,7 @@ record Accept(String type, String subtype, double quality, Map<String, String> p
         };
     }
 
-    /** As Go reads a number of 32 bits; what is no number is the lowest quality. */
+    /** Parses a 32-bit float as Go does. An invalid number has the lowest quality. */
     private static double quality(String text) {
         boolean javasAlone = text.isEmpty()
                 || text.strip().length() < text.length()
@@ -82,8 +82,8 @@ record Accept(String type, String subtype, double quality, Map<String, String> p
     }
 
     /**
-     * Upstream's order is no order: of two clauses, each may come before the other, when one has the quality and the other the
-     * narrower type. Headers of real clients are short, and there the outcome is that of an insertion sort.
+     * Upstream's comparator is inconsistent when one clause has the higher quality and the other the more specific
+     * type. For the short headers of real clients, its result equals that of an insertion sort.
      */
     private static void sort(List<Accept> clauses) {
         if (clauses.size() > SMALL) {

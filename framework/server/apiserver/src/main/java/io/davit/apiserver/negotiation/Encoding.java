@@ -1,6 +1,6 @@
 package io.davit.apiserver.negotiation;
 
-/** A form in which objects travel. */
+/** A wire encoding of objects. */
 public enum Encoding {
     JSON("application/json"),
     YAML("application/yaml"),
@@ -24,7 +24,7 @@ public enum Encoding {
         return mediaType.substring(mediaType.indexOf('/') + 1);
     }
 
-    /** Whether a watch can be sent in it. */
+    /** Returns whether watches support this encoding. */
     boolean streams() {
         return this != YAML;
     }

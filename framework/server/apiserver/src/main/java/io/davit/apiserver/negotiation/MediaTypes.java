@@ -13,23 +13,23 @@ import java.util.Set;
 /** The media types of requests and of paths. */
 public final class MediaTypes {
 
-    /** Details that are there but say nothing: {@code details: {}}, as upstream's router answers. */
+    /** Empty details, serialized as {@code details: {}} like in the errors of upstream's router. */
     public static final Details EMPTY_DETAILS = Details.of("", "", "");
 
-    /** What the paths of built-in objects and discovery answer with. */
+    /** The response types of built-in objects and discovery. */
     public static final List<String> OBJECT =
             Arrays.stream(Encoding.values()).map(Encoding::mediaType).toList();
 
-    /** What the paths of built-in collections answer with. */
+    /** The response types of built-in collections. */
     public static final List<String> COLLECTION;
 
-    /** What the bodies of custom resources may be written in. */
+    /** The request body types of custom resources. */
     public static final List<String> CUSTOM_BODIES = OBJECT.subList(0, 2);
 
     /** The body of a server-side apply. */
     public static final String APPLY = "application/apply-patch+yaml";
 
-    /** The patches that built-in resources take. */
+    /** The patch types of built-in resources. */
     public static final List<String> PATCHES = List.of(
             "application/json-patch+json",
             "application/merge-patch+json",
@@ -48,8 +48,8 @@ public final class MediaTypes {
     private MediaTypes() {}
 
     /**
-     * The encoding of a request's body. No type means JSON; parameters do not count, but must be well-formed; anything that is no
-     * encoding of objects is a 415.
+     * Returns the encoding of a request body, by default JSON. Parameters are ignored but must be well-formed. An
+     * unsupported type is a 415.
      */
     public static Encoding body(String contentType) {
         if (contentType.isEmpty()) {
@@ -64,7 +64,7 @@ public final class MediaTypes {
         throw unsupported(OBJECT);
     }
 
-    /** Refuses, as upstream's router does, a patch of a built-in resource that is none of the known ones. */
+    /** Rejects an unknown patch type for a built-in resource, as upstream's router does. */
     public static void checkPatch(String contentType) {
         int semicolon = contentType.indexOf(';');
         String type = (semicolon < 0 ? contentType : contentType.substring(0, semicolon)).strip();
@@ -73,7 +73,7 @@ public final class MediaTypes {
         }
     }
 
-    /** The 415 that names what would have been taken. */
+    /** Returns a 415 error that lists the accepted types. */
     public static ApiException unsupported(List<String> accepted) {
         return new ApiException(
                 Reason.UNSUPPORTED_MEDIA_TYPE,
@@ -81,7 +81,7 @@ public final class MediaTypes {
                         + String.join(", ", accepted));
     }
 
-    /** The 415 of upstream's router, which is brief. */
+    /** Returns the short 415 error of upstream's router. */
     public static ApiException unsupportedByPath() {
         return new ApiException(
                 Reason.UNSUPPORTED_MEDIA_TYPE,

@@ -1,14 +1,14 @@
 package io.davit.apiserver.negotiation;
 
-/** The form of an answer. */
+/** The negotiated format of a response. */
 public record Negotiated(Encoding encoding, Transform transform, boolean pretty) {
 
-    /** Whether it is the compact JSON that objects are kept in. */
+    /** Returns whether this is compact JSON, the storage format. */
     public boolean asStored() {
         return encoding == Encoding.JSON && transform instanceof Transform.None && !pretty;
     }
 
-    /** The answer's {@code Content-Type}. */
+    /** Returns the response's {@code Content-Type}. */
     public String contentType() {
         return encoding.mediaType();
     }

@@ -7,13 +7,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses the form of an answer from what a request says.
+ * Negotiates the response format of a request.
  *
  * @param accept the {@code Accept} header, empty when there is none
  * @param userAgent the {@code User-Agent} header, empty when there is none
- * @param query the query; {@code pretty} counts
- * @param protobuf whether the resource's own objects have a protobuf form
- * @see <a href="https://kubernetes.io/docs/reference/using-api/api-concepts/#alternate-representations-of-resources">API concepts, alternate representations</a>
+ * @param query the query, for the {@code pretty} parameter
+ * @param protobuf whether the resource's objects support protobuf
+ * @see <a
+ *     href="https://kubernetes.io/docs/reference/using-api/api-concepts/#alternate-representations-of-resources">API
+ *     concepts, alternate representations</a>
  */
 public record Negotiation(String accept, String userAgent, Query query, boolean protobuf) {
 
@@ -24,7 +26,7 @@ public record Negotiation(String accept, String userAgent, Query query, boolean 
         this(accept, userAgent, query, true);
     }
 
-    /** The same, for a resource whose objects have no protobuf form; metadata and refusals still have. */
+    /** Returns a copy for a resource without protobuf support. Metadata and errors still support protobuf. */
     public Negotiation withoutProtobuf() {
         return new Negotiation(accept, userAgent, query, false);
     }
@@ -35,7 +37,7 @@ public record Negotiation(String accept, String userAgent, Query query, boolean 
         DISCOVERY
     }
 
-    /** The form of an object or list of a resource: any encoding, and the transformations of {@code meta.k8s.io}. */
+    /** Negotiates the format of an object or list: any encoding, and the {@code meta.k8s.io} transformations. */
     public Negotiated resource() {
         Negotiated chosen = choose(Form.RESOURCE);
         if (chosen == null) {
@@ -44,7 +46,7 @@ public record Negotiation(String accept, String userAgent, Query query, boolean 
         return chosen;
     }
 
-    /** The form of a watch: as {@link #resource}, in an encoding that can be cut into frames. */
+    /** Negotiates the format of a watch: like {@link #resource}, but only encodings that support framing. */
     public Negotiated watch() {
         Negotiated chosen = resource();
         if (!chosen.encoding().streams()) {
@@ -55,7 +57,7 @@ public record Negotiation(String accept, String userAgent, Query query, boolean 
         return chosen;
     }
 
-    /** The form of a document that knows no transformations, such as discovery. */
+    /** Negotiates the format of a document without transformations, such as discovery. */
     public Negotiated plain() {
         Negotiated chosen = choose(Form.PLAIN);
         if (chosen == null) {
@@ -64,18 +66,21 @@ public record Negotiation(String accept, String userAgent, Query query, boolean 
         return chosen;
     }
 
-    /** The form of a refusal: whatever was asked for if it is plain, else indented JSON. */
+    /** Negotiates the format of an error: the requested one if it has no transformation, otherwise indented JSON. */
     public Negotiated error() {
         Negotiated chosen = choose(Form.PLAIN);
         return chosen == null ? new Negotiated(Encoding.JSON, Transform.NONE, true) : chosen;
     }
 
-    /** The form of an aggregated discovery document; null when the client does not ask for one that is known here. */
+    /** Negotiates the format of aggregated discovery. Returns null if the client accepts no supported version. */
     public @Nullable Negotiated aggregatedDiscovery() {
         return accept.isEmpty() ? null : choose(Form.DISCOVERY);
     }
 
-    /** Refuses a request whose {@code Accept} names no type that a built-in resource's path has; parameters are not looked at. */
+    /**
+     * Rejects a request whose {@code Accept} header matches none of the types that a built-in path produces. Parameters
+     * are ignored.
+     */
     public void checkPath(List<String> produced) {
         if (accept.isEmpty() || produced.contains(accept)) {
             return;
@@ -94,7 +99,7 @@ public record Negotiation(String accept, String userAgent, Query query, boolean 
     }
 
     private @Nullable Negotiated choose(Form form) {
-        // what most clients say is known without parsing it
+        // fast path for the most common headers
         if (accept.isEmpty() || form != Form.DISCOVERY && accept.equals(Encoding.JSON.mediaType())) {
             return new Negotiated(Encoding.JSON, Transform.NONE, isPretty());
         }
@@ -111,7 +116,7 @@ public record Negotiation(String accept, String userAgent, Query query, boolean 
         return null;
     }
 
-    /** What the clause asks of the object; null when it cannot be had. */
+    /** Returns the transformation that the clause requests, or null if it is unsupported. */
     private @Nullable Transform transform(Accept clause, Encoding encoding, Form form) {
         String kind = clause.parameters().get("as");
         String group = clause.parameters().getOrDefault("g", "");

@@ -4,13 +4,13 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The two forms an OpenAPI document comes in. */
+/** The two formats of an OpenAPI document. */
 public enum OpenApiForm {
     JSON,
     PROTOBUF;
 
     /**
-     * The form a client with that {@code Accept} header takes best; null when it takes neither.
+     * Returns the preferred format for an {@code Accept} header, or null if neither is acceptable.
      *
      * @param version {@code v2} or {@code v3}
      */
@@ -32,7 +32,7 @@ public enum OpenApiForm {
         return null;
     }
 
-    /** What the answer says it is, whichever way it was asked for. */
+    /** Returns the response's content type, regardless of the alias that was requested. */
     public String contentType(String version) {
         return this == JSON
                 ? "application/json"

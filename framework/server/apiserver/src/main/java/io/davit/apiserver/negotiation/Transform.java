@@ -1,19 +1,22 @@
 package io.davit.apiserver.negotiation;
 
-/** What becomes of an object before it is sent; {@code version} is {@code v1} or {@code v1beta1} of {@code meta.k8s.io}. */
+/**
+ * The transformation that is applied to an object before it is sent. {@code version} is {@code v1} or {@code v1beta1}
+ * of {@code meta.k8s.io}.
+ */
 public sealed interface Transform {
 
     Transform NONE = new None();
 
-    /** The object as it is. */
+    /** No transformation. */
     record None() implements Transform {}
 
-    /** Rows for people. */
+    /** A {@code Table}, as kubectl prints it. */
     record Table(String version) implements Transform {}
 
-    /** One object's metadata. */
+    /** A {@code PartialObjectMetadata}. */
     record Metadata(String version) implements Transform {}
 
-    /** The metadata of a list's objects. */
+    /** A {@code PartialObjectMetadataList}. */
     record MetadataList(String version) implements Transform {}
 }

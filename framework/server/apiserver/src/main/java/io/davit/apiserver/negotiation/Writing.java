@@ -16,7 +16,7 @@ import tools.jackson.dataformat.yaml.YAMLFactory;
 import tools.jackson.dataformat.yaml.YAMLMapper;
 import tools.jackson.dataformat.yaml.YAMLWriteFeature;
 
-/** The bytes of a document in each form. */
+/** Serializes documents in the negotiated format. */
 public final class Writing {
 
     private static final ObjectWriter PRETTY = Json.mapper().writer().with(indented());
@@ -32,8 +32,8 @@ public final class Writing {
     private Writing() {}
 
     /**
-     * The document's bytes: compact JSON with a newline at its end, JSON indented by two without one, YAML with sorted keys, or
-     * protobuf in its envelope.
+     * Serializes a document as compact JSON with a trailing newline, two-space indented JSON without one, YAML with
+     * sorted keys, or enveloped protobuf.
      */
     public static byte[] bytes(JsonNode document, Negotiated form) {
         return switch (form.encoding()) {
@@ -43,14 +43,14 @@ public final class Writing {
         };
     }
 
-    /** The bytes with a newline at their end. */
+    /** Appends a newline. */
     public static byte[] line(byte[] json) {
         byte[] line = java.util.Arrays.copyOf(json, json.length + 1);
         line[json.length] = '\n';
         return line;
     }
 
-    /** Some documents of discovery don't tell their version; the envelope must. */
+    /** Adds the apiVersion that some discovery documents omit, because the protobuf envelope requires it. */
     private static JsonNode versioned(JsonNode document) {
         return document instanceof ObjectNode object && !object.has("apiVersion")
                 ? object.deepCopy().put("apiVersion", "v1")

@@ -5,8 +5,8 @@ import java.util.regex.Pattern;
 import tools.jackson.dataformat.yaml.util.StringQuotingChecker;
 
 /**
- * Which texts need double quotes in YAML because, bare, they would be read as something else: YAML 1.1's booleans, nulls, numbers
- * and times. Texts that are merely awkward ({@code a: b}) are left to the emitter, which takes single quotes.
+ * Double-quotes strings that YAML 1.1 would otherwise parse as booleans, nulls, numbers or timestamps. Other special
+ * strings, such as {@code a: b}, are left to the emitter, which uses single quotes.
  */
 final class YamlQuoting extends StringQuotingChecker {
 

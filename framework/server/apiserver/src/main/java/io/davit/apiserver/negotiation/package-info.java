@@ -1,4 +1,4 @@
-/** In which form a request comes and its answer goes: media types, transformations, and the bytes of each form. */
+/** Content negotiation: media types, transformations and serialization. */
 @NullMarked
 package io.davit.apiserver.negotiation;
 

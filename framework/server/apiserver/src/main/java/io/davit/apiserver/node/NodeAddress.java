@@ -9,23 +9,23 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Where a node's agent answers, as the Node tells.
+ * The address of a node's agent, as published in the Node.
  *
- * @param host a name or an address
- * @param fingerprint the SHA-256 of the certificate that it shows, in hexadecimal; empty if the node does not say
+ * @param host a host name or IP address
+ * @param fingerprint the hexadecimal SHA-256 of its serving certificate; empty if the Node does not publish it
  */
 public record NodeAddress(String host, int port, String fingerprint) {
 
     private static final String CERTIFICATE = "davit.io/kubelet-certificate";
 
-    /** Names first that only the cluster knows, since they are made for this. */
+    /** The address types in order of preference, internal ones first. */
     private static final List<String> TYPES =
             List.of("InternalDNS", "InternalIP", "ExternalDNS", "ExternalIP", "Hostname");
 
     private static final int USUAL_PORT = 10_250;
     private static final String LOCAL = "localhost";
 
-    /** Its host is empty if the node has no address. */
+    /** Reads the address of a Node. The host is empty if it has none. */
     public static NodeAddress of(ObjectNode node) {
         JsonNode status = node.path("status");
         int port = status.path("daemonEndpoints")
@@ -48,7 +48,10 @@ public record NodeAddress(String host, int port, String fingerprint) {
         return "";
     }
 
-    /** For a connection. Names under {@code localhost} are this machine, which resolvers need not know (RFC 6761). */
+    /**
+     * Returns the socket address. Names under {@code localhost} map to loopback, which resolvers are not required to do
+     * (RFC 6761).
+     */
     InetSocketAddress socket() {
         try {
             if (host.equals(LOCAL) || host.endsWith("." + LOCAL)) {
@@ -63,7 +66,7 @@ public record NodeAddress(String host, int port, String fingerprint) {
         }
     }
 
-    /** As messages name it, and as the head of a request does. */
+    /** Returns the host and port, for messages and the {@code Host} header. */
     String authority() {
         return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
     }

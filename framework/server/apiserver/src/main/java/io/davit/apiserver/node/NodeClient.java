@@ -27,12 +27,12 @@ import reactor.core.publisher.Mono;
 import reactor.netty.http.client.HttpClient;
 import reactor.netty.resources.ConnectionProvider;
 
-/** Requests to the agents of nodes, over HTTPS, as an administrator whom they know by the authority of her certificate. */
+/** An HTTPS client for node agents, which authenticates with an administrator's client certificate. */
 public final class NodeClient implements AutoCloseable {
 
     private static final String USER = "kube-apiserver-kubelet-client";
 
-    /** Each follower of a log has a connection of its own. */
+    /** Unbounded, because each followed log needs its own connection. */
     private final ConnectionProvider connections = ConnectionProvider.builder("nodes")
             .maxConnections(Integer.MAX_VALUE)
             .maxIdleTime(Duration.ofSeconds(30))
@@ -48,9 +48,9 @@ public final class NodeClient implements AutoCloseable {
     }
 
     /**
-     * What a node has answered.
+     * A node's response.
      *
-     * @param body arrives as fast as it is asked for
+     * @param body streamed with backpressure
      */
     public record Answer(int code, String contentType, Flux<byte[]> body) {}
 
@@ -58,7 +58,7 @@ public final class NodeClient implements AutoCloseable {
      * Sends a GET.
      *
      * @param target path and query
-     * @param reader reads the answer to its end, or gives it up
+     * @param reader must consume or cancel the response
      */
     public Mono<Void> get(NodeAddress node, String target, Function<Answer, Publisher<Void>> reader) {
         return HttpClients.on(connections)
@@ -76,8 +76,8 @@ public final class NodeClient implements AutoCloseable {
     }
 
     /**
-     * Has a client's connection go on to a node, in the protocol that it asks for. The result is what the node says if it refuses; else there is none, and
-     * nothing more is to be written to the client.
+     * Proxies a connection upgrade to a node. Emits the node's response if it rejects the upgrade; otherwise completes
+     * empty, and nothing more may be written to the client.
      */
     public Mono<Tunnel.Refusal> upgrade(NodeAddress node, HttpRequest request, Channel client) {
         request.headers().set(HttpHeaderNames.HOST, node.authority());
@@ -90,9 +90,9 @@ public final class NodeClient implements AutoCloseable {
     }
 
     /**
-     * A client for HTTP requests to a port of a pod, each over a connection of its own.
+     * Returns an HTTP client for a port of a pod. Each request uses a new connection.
      *
-     * @param secure whether the pod speaks TLS; nobody knows its certificate
+     * @param secure whether the pod uses TLS; its certificate is not verified
      */
     public HttpClient pod(NodeAddress node, String namespace, String pod, int port, boolean secure) {
         String target = "/portForward/" + namespace + "/" + pod + "?port=" + port;

@@ -27,14 +27,15 @@ import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Makes a connection to a node one to a port of a pod there, in a WebSocket of the node's port-forward. Handlers behind it see only the pod: for them the
- * connection begins when the pod is reached.
+ * Tunnels a connection to a pod's port through the node's port-forward WebSocket. Later handlers see only the pod, and
+ * the channel becomes active for them once the pod is reached.
  *
- * <p>The WebSocket is spoken by a channel without a network, so that its handlers and those behind this one don't meet.
+ * <p>The WebSocket protocol runs in an embedded channel, which isolates its handlers from those in this pipeline.
  *
- * @see <a href="https://kubernetes.io/docs/reference/using-api/api-concepts/">Port-forward, with the protocol {@code v4.channel.k8s.io}</a>
+ * @see <a href="https://kubernetes.io/docs/reference/using-api/api-concepts/">Port-forward, with the protocol {@code
+ *     v4.channel.k8s.io}</a>
  */
-@SuppressWarnings("FutureReturnValueIgnored") // what fails ends the connection, which is told
+@SuppressWarnings("FutureReturnValueIgnored") // a failed operation closes the connection, which is reported
 final class PortForward extends ChannelDuplexHandler {
 
     private static final String PROTOCOL = "v4.channel.k8s.io";
@@ -80,7 +81,7 @@ final class PortForward extends ChannelDuplexHandler {
                         TimeUnit.SECONDS);
     }
 
-    /** Sends what the WebSocket has to say. */
+    /** Writes the WebSocket's pending outbound data. */
     private void flush(ChannelHandlerContext node, ChannelPromise promise) {
         ByteBuf all = node.alloc().buffer();
         for (ByteBuf next = socket.readOutbound(); next != null; next = socket.readOutbound()) {
@@ -127,7 +128,7 @@ final class PortForward extends ChannelDuplexHandler {
             case CloseWebSocketFrame _ -> node.close();
             case BinaryWebSocketFrame data -> take(node, data.content());
             default -> {
-                // nothing else belongs to the protocol
+                // the protocol has no other streams
             }
         }
     }
@@ -159,7 +160,7 @@ final class PortForward extends ChannelDuplexHandler {
         node.fireExceptionCaught(cause);
     }
 
-    /** The handlers behind this one do not know of a connection before it is open, and would wait for ever. */
+    /** Reports an early close, because later handlers have not seen the connection yet and would wait forever. */
     @Override
     public void channelInactive(ChannelHandlerContext node) {
         if (!open) {
@@ -174,7 +175,7 @@ final class PortForward extends ChannelDuplexHandler {
         delivered = false;
         node.fireChannelReadComplete();
         if (!enough) {
-            // whoever has asked for bytes still waits for them
+            // the pending read has not been satisfied yet
             node.read();
         }
     }

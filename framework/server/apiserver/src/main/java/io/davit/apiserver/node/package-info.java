@@ -1,4 +1,4 @@
-/** The way from the API server to the nodes, whose agents know what containers print and run commands in them. */
+/** The API server's client for node agents, used for logs, exec and port-forward. */
 @NullMarked
 package io.davit.apiserver.node;
 

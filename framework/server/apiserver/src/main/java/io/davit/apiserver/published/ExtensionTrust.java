@@ -15,9 +15,10 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Tells extension API servers whom to trust, in the ConfigMap that they read when they start.
+ * Publishes the trusted CAs and request headers in the ConfigMap that extension API servers read at startup.
  *
- * @see <a href="https://kubernetes.io/docs/tasks/extend-kubernetes/configure-aggregation-layer/#extension-apiserver-authenticates-the-request">How
+ * @see <a
+ *     href="https://kubernetes.io/docs/tasks/extend-kubernetes/configure-aggregation-layer/#extension-apiserver-authenticates-the-request">How
  *     an extension server authenticates a request</a>
  */
 public final class ExtensionTrust {
@@ -29,20 +30,20 @@ public final class ExtensionTrust {
     /** The ConfigMap's name; it is in {@code kube-system}. */
     public static final String NAME = "extension-apiserver-authentication";
 
-    /** The field with the authorities of client certificates. */
+    /** The key of the client CA bundle. */
     public static final String CLIENTS = "client-ca-file";
 
-    /** The field with the authorities of front proxies. */
+    /** The key of the front proxy CA bundle. */
     public static final String PROXIES = "requestheader-client-ca-file";
 
     private ExtensionTrust() {}
 
     /**
-     * Makes the ConfigMap, or brings it up to date.
+     * Creates or updates the ConfigMap.
      *
-     * @param clients the authority of client certificates
-     * @param frontProxy the authority of this server, where it speaks for others
-     * @param proxies who else may name users in headers, there as here; null for nobody
+     * @param clients the client CA
+     * @param frontProxy this server's front proxy CA
+     * @param proxies other authenticating proxies to trust; null for none
      */
     public static void publish(
             Registry registry, X509Certificate clients, X509Certificate frontProxy, @Nullable TrustedProxies proxies) {

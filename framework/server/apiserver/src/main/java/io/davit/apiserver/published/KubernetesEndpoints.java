@@ -19,8 +19,8 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Tells where the servers are, as the endpoints of the Service {@code kubernetes}. Those that only their own machine reaches are not among them: endpoints
- * cannot be loopback addresses.
+ * Publishes the API servers' addresses as the endpoints of the {@code kubernetes} Service. Servers that are only
+ * reachable on loopback are omitted, because endpoints cannot be loopback addresses.
  */
 public final class KubernetesEndpoints {
 
@@ -33,7 +33,7 @@ public final class KubernetesEndpoints {
 
     private KubernetesEndpoints() {}
 
-    /** Where others reach a server. */
+    /** The advertised address of a server. */
     public record Address(String ip, int port) {
 
         private String type() {
@@ -41,7 +41,9 @@ public final class KubernetesEndpoints {
         }
     }
 
-    /** @param servers none when others reach none */
+    /**
+     * @param servers empty if no server has an advertised address
+     */
     public static void publish(Registry registry, Collection<Address> servers) {
         PublishedObject endpoints = new PublishedObject(registry, ENDPOINTS, "default", NAME);
         try {
@@ -57,7 +59,7 @@ public final class KubernetesEndpoints {
     }
 
     private static ObjectNode endpoints(ObjectNode object, Collection<Address> servers) {
-        // the slices are written here, too
+        // this class writes the EndpointSlices itself
         Meta.of(object).label("endpointslice.kubernetes.io/skip-mirror", "true");
         ArrayNode subsets = object.putArray("subsets");
         servers.stream()
@@ -71,7 +73,7 @@ public final class KubernetesEndpoints {
         return object;
     }
 
-    /** A slice has one port and one type of addresses. Usually all servers have the same. */
+    /** Writes one EndpointSlice per port and address type. Usually all servers share one. */
     private static void slices(Registry registry, Collection<Address> servers) {
         Map<String, List<Address>> alike = servers.stream()
                 .collect(Collectors.groupingBy(

@@ -32,7 +32,7 @@ public final class PublishedObject {
         this.target = Target.of(served, namespace, name);
     }
 
-    /** Makes the object, or changes what is there; nothing is written when nothing changes. */
+    /** Creates or updates the object. Skips the write if nothing changes. */
     public void write(UnaryOperator<ObjectNode> content) {
         CachedObject present = target.served().stored().cache().get(target.key());
         if (present == null ? !create(content) : !isCurrent(present, content)) {
@@ -40,13 +40,13 @@ public final class PublishedObject {
         }
     }
 
-    /** A write that changes nothing still passes admission, and a start would wait for all policies to compile. */
+    /** Even a no-op write passes admission, which would make startup wait for all policies to compile. */
     private boolean isCurrent(CachedObject present, UnaryOperator<ObjectNode> content) {
         ObjectNode tree = present.tree();
         return !target.served().stored().store().isShared() && Json.same(content.apply(tree.deepCopy()), tree);
     }
 
-    /** False when another server on the same store was quicker. */
+    /** Returns false if another server on the same store created it first. */
     private boolean create(UnaryOperator<ObjectNode> content) {
         ObjectNode made = Json.object();
         made.putObject("metadata").put("name", target.name());
@@ -62,7 +62,7 @@ public final class PublishedObject {
         }
     }
 
-    /** The same for an object that others made. */
+    /** Updates an existing object. */
     void change(UnaryOperator<ObjectNode> content) {
         registry.writer()
                 .update(

@@ -13,10 +13,12 @@ import org.slf4j.LoggerFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Notes on which day a service account's token that is kept in a Secret was last used, so that those that nobody uses can be deleted.
+ * Records the date on which each legacy, Secret-based service account token was last used, so that unused ones can be
+ * cleaned up.
  *
- * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/service-accounts-admin/#legacy-serviceaccount-token-cleaner">Cleaner of legacy
- *     tokens</a>
+ * @see <a
+ *     href="https://kubernetes.io/docs/reference/access-authn-authz/service-accounts-admin/#legacy-serviceaccount-token-cleaner">Cleaner
+ *     of legacy tokens</a>
  */
 public final class TokenUse {
 
@@ -31,7 +33,7 @@ public final class TokenUse {
     private final Registry registry;
     private final Clock clock;
 
-    /** By namespace and name of the Secret. */
+    /** The last recorded date, by the Secret's namespace and name. */
     private final Map<String, LocalDate> noted = new ConcurrentHashMap<>();
 
     public TokenUse(Registry registry, Clock clock) {
@@ -39,7 +41,7 @@ public final class TokenUse {
         this.clock = clock;
     }
 
-    /** Says in a ConfigMap since when uses are noted. */
+    /** Records in a ConfigMap when tracking began. */
     public void begin() {
         try {
             new PublishedObject(registry, MAPS, "kube-system", TRACKING).write(map -> {
@@ -51,7 +53,7 @@ public final class TokenUse {
         }
     }
 
-    /** Once a day for each Secret, and without a wait for it. */
+    /** Records a use asynchronously, at most once a day per Secret. */
     public void note(String namespace, String secret) {
         LocalDate today = today();
         if (!today.equals(noted.put(namespace + "/" + secret, today))) {

@@ -1,4 +1,4 @@
-/** What the server tells others about itself, in objects. */
+/** Objects in which the server publishes information about itself. */
 @NullMarked
 package io.davit.apiserver.published;
 

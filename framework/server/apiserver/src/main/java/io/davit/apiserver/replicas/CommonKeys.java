@@ -15,8 +15,9 @@ import java.util.List;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Refuses a server whose authorities and account keys are not those of the others on the same store: clients would be let in by some of them only. What the
- * others have is known from what {@link ExtensionTrust} published, and from their Leases.
+ * Verifies that this server has the same CAs and service account keys as the other servers on the store. Otherwise only
+ * some servers would authenticate a client. The others' keys are read from their Leases and from what {@link
+ * ExtensionTrust} published.
  */
 public final class CommonKeys {
 
@@ -24,7 +25,9 @@ public final class CommonKeys {
 
     private CommonKeys() {}
 
-    /** @throws StoreException when others run with other ones */
+    /**
+     * @throws StoreException if other running servers use different keys
+     */
     public static void require(Registry registry, Keyring keyring, Instant now) {
         CachedObject map = registry.catalog().get(MAPS, "kube-system", ExtensionTrust.NAME);
         List<String> accountKeys = ServerLease.accountKeys(registry, now);
@@ -43,13 +46,13 @@ public final class CommonKeys {
         }
     }
 
-    /** A renewed certificate has the same key. */
+    /** Compares public keys, because a renewed certificate keeps its key. */
     private static boolean isOf(X509Certificate ours, String theirs) {
         try {
             List<X509Certificate> known = Pem.certificates(theirs.getBytes(StandardCharsets.US_ASCII));
             return known.stream().anyMatch(each -> each.getPublicKey().equals(ours.getPublicKey()));
         } catch (GeneralSecurityException unreadable) {
-            return true; // it will be written anew
+            return true; // it will be overwritten
         }
     }
 }

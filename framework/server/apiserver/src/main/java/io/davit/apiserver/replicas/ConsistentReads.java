@@ -7,20 +7,21 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets a request wait until this server knows all that others on the same store had acknowledged when it came. Whatever server answers then,
- * it sees the same objects, rights and definitions. Requests that come together share one question to the store.
+ * Delays a request until this server has seen all writes that other servers on the store acknowledged before it
+ * arrived. All servers then see the same objects, RBAC rules and CRDs. Concurrent requests share one call to the store.
  *
- * <p>A server that has its store for itself never waits.
+ * <p>A server that does not share its store never waits.
  *
- * @see <a href="https://github.com/kubernetes/enhancements/tree/master/keps/sig-api-machinery/2340-Consistent-reads-from-cache">Consistent reads from
- *     cache</a>
+ * @see <a
+ *     href="https://github.com/kubernetes/enhancements/tree/master/keps/sig-api-machinery/2340-Consistent-reads-from-cache">Consistent
+ *     reads from cache</a>
  */
 public final class ConsistentReads {
 
     private final Registry registry;
     private final boolean shared;
 
-    /** Completes for those who ask while the store is being asked for others. */
+    /** Completes for requests that arrive while a call to the store is in flight. */
     private @Nullable CompletableFuture<Void> next;
 
     private boolean asking;
@@ -30,7 +31,9 @@ public final class ConsistentReads {
         this.shared = registry.store().isShared();
     }
 
-    /** Whether the answer may depend on what others have just written. Who reads and names a version is content with what is there. */
+    /**
+     * Returns whether the request must observe other servers' latest writes. A read with a resourceVersion need not.
+     */
     public boolean mustCatchUp(RequestInfo info, Query query) {
         if (!shared || !(info.path().startsWith("/api") || info.path().startsWith("/openapi"))) {
             return false;
@@ -39,7 +42,7 @@ public final class ConsistentReads {
         return !content || registry.catalog().find(info.groupVersionResource()) == null;
     }
 
-    /** Completes when this server has caught up, or with what prevents it. */
+    /** Completes when this server has caught up, or exceptionally if it cannot. */
     public synchronized CompletableFuture<Void> caughtUp() {
         if (next == null) {
             next = new CompletableFuture<>();
@@ -56,7 +59,7 @@ public final class ConsistentReads {
             try {
                 registry.catchUp();
                 turn.complete(null);
-            } catch (RuntimeException | Error e) { // whatever it is, requests wait to be told
+            } catch (RuntimeException | Error e) { // waiting requests must learn of any failure
                 turn.completeExceptionally(e);
             }
         }

@@ -29,8 +29,8 @@ import org.slf4j.LoggerFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Tells that this server runs, among others on the same store, by a Lease that it renews. Each of them deletes the Leases of those that have ended, and keeps
- * the endpoints of the Service {@code kubernetes} in step.
+ * Maintains this server's identity Lease among the servers that share a store. Each server also deletes expired Leases
+ * and updates the endpoints of the {@code kubernetes} Service.
  *
  * @see <a href="https://kubernetes.io/docs/concepts/architecture/leases/#api-server-identity">API server identity</a>
  */
@@ -55,14 +55,14 @@ public final class ServerLease implements AutoCloseable {
     private final String name;
     private final Thread thread = Thread.ofVirtual().name("server-lease").unstarted(this::run);
 
-    /** By key; times are measured here, from when a renewal was seen. */
+    /** The observed Leases by key. Expiry is measured on the local clock, from when a renewal was observed. */
     private Map<String, Seen> seen = new HashMap<>();
 
     private record Seen(long revision, long since) {}
 
     /**
-     * @param address where others reach the server; its IP is empty when they don't
-     * @param accountKeys with which it signs tokens: the others have to know them
+     * @param address the advertised address; its IP is empty if there is none
+     * @param accountKeys the token signing keys, which the other servers must also have
      */
     ServerLease(Registry registry, Address address, AccountKeys accountKeys, Clock clock, LongSupplier nanos) {
         this.registry = registry;
@@ -81,7 +81,9 @@ public final class ServerLease implements AutoCloseable {
         return lease;
     }
 
-    /** The names of the keys with which the servers that run on the same store sign tokens, or have just ended; one for each. */
+    /**
+     * Returns the signing key IDs of the servers on the store that are running or have just stopped, one per server.
+     */
     static List<String> accountKeys(Registry registry, Instant now) {
         return all(registry)
                 .filter(lease -> isHeld(lease, now))
@@ -89,7 +91,7 @@ public final class ServerLease implements AutoCloseable {
                 .toList();
     }
 
-    /** Whether this server is the one that does what only one has to do: that whose Lease comes first. */
+    /** Returns whether this server runs the singleton tasks, which is the case if its Lease sorts first. */
     public boolean isFirst() {
         return all(registry)
                 .map(lease -> Meta.of(lease.tree()).name())
@@ -113,7 +115,7 @@ public final class ServerLease implements AutoCloseable {
         return lease.tree().path("metadata").path("annotations").path(name).asString("");
     }
 
-    /** The others learn at once that the server is no longer there. */
+    /** Deletes the Lease, so that the other servers notice the shutdown immediately. */
     @Override
     public void close() {
         thread.interrupt();
@@ -142,12 +144,12 @@ public final class ServerLease implements AutoCloseable {
     private void tryToRenew() {
         try {
             renew();
-        } catch (RuntimeException e) { // whatever it is, the next one may succeed
+        } catch (RuntimeException e) { // the next renewal may succeed, whatever the failure
             LOG.warn("the Lease of this server is not renewed name={} reason={}", name, e.getMessage());
         }
     }
 
-    /** Renews this server's Lease, and deletes those that others have not renewed in time. */
+    /** Renews this server's Lease and deletes expired ones. */
     synchronized void renew() {
         own().write(this::renewed);
         Map<String, Seen> now = new HashMap<>();
@@ -159,7 +161,7 @@ public final class ServerLease implements AutoCloseable {
             if (nanos.getAsLong() - state.since < LASTS.toNanos()) {
                 now.put(lease.key(), state);
             } else {
-                // one that is renewed meanwhile stays
+                // a Lease that was renewed concurrently is kept
                 registry.catalog().require(LEASES).stored().store().compareAndSet(lease.key(), lease.revision(), null);
             }
         });
@@ -178,7 +180,7 @@ public final class ServerLease implements AutoCloseable {
                         .toList());
     }
 
-    /** Empty for anything else that somebody has written into a Lease. */
+    /** Parses an address from a Lease; empty if it is malformed. */
     private static Optional<Address> address(String text) {
         String[] parts = text.split(" ", 2);
         try {

@@ -1,4 +1,4 @@
-/** How several servers on one store behave as one. */
+/** High availability: coordinates several servers that share a store. */
 @NullMarked
 package io.davit.apiserver.replicas;
 

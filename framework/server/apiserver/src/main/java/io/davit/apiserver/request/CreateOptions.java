@@ -3,7 +3,7 @@ package io.davit.apiserver.request;
 import io.davit.model.error.FieldErrors;
 import io.davit.registry.write.FieldValidation;
 
-/** How an object is to be created. {@code fieldManager} is empty when unsaid. */
+/** The options of a create request. {@code fieldManager} is empty if unset. */
 public record CreateOptions(boolean dryRun, String fieldManager, FieldValidation fieldValidation) {
 
     /** Reads and validates the options of a request. */

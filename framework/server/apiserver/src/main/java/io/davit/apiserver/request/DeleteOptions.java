@@ -15,14 +15,15 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * How an object, or each of a collection, is to be deleted. They come as a body or, without one, as a query; the two are never mixed.
+ * The options of a delete or deletecollection request. They are read from the body or, if there is none, from the
+ * query, never from both.
  *
- * @param gracePeriodSeconds null when unsaid
- * @param propagationPolicy {@code Foreground}, {@code Background} or {@code Orphan}; null when unsaid
- * @param orphanDependents the older form of the policy; null when unsaid
+ * @param gracePeriodSeconds null if unset
+ * @param propagationPolicy {@code Foreground}, {@code Background} or {@code Orphan}; null if unset
+ * @param orphanDependents the deprecated form of the policy; null if unset
  * @param uid a precondition; null when there is none
  * @param resourceVersion a precondition; null when there is none
- * @param ignoreReadError whether to remove an object whose stored value cannot be read, and only such a one
+ * @param ignoreReadError whether to delete the object if, and only if, its stored value is unreadable
  */
 public record DeleteOptions(
         boolean dryRun,
@@ -56,7 +57,7 @@ public record DeleteOptions(
                 Boolean.TRUE.equals(query.optionalFlag(IGNORE_READ_ERROR)));
     }
 
-    /** Reads and validates the options in a body; the query then counts for nothing. */
+    /** Reads and validates the options in a body. The query is ignored. */
     public static DeleteOptions parse(JsonNode body) {
         ObjectNode options = decoded(body);
         JsonNode preconditions = options.path("preconditions");
@@ -87,7 +88,7 @@ public record DeleteOptions(
         }
         JsonNode read = body;
         if (body instanceof ObjectNode object && object.path("apiVersion").isString()) {
-            // options are known in every version, even those that are not
+            // options are accepted with any apiVersion, even an unknown one
             read = object.deepCopy().without("apiVersion");
         }
         try {
@@ -120,7 +121,7 @@ public record DeleteOptions(
         return new DeleteOptions(!dryRun.isEmpty(), grace, policy, orphan, uid, resourceVersion, ignoreReadError);
     }
 
-    /** These options for each of a collection, where all have to be readable. */
+    /** Returns the options for a deletecollection, which requires all objects to be readable. */
     public DeleteOptions forCollection() {
         FieldErrors errors = new FieldErrors();
         if (ignoreReadError) {
@@ -133,7 +134,7 @@ public record DeleteOptions(
         return this;
     }
 
-    /** What was asked for, as an object. */
+    /** Returns the options as a JSON object. */
     public ObjectNode shown() {
         ObjectNode shown = Json.object();
         if (gracePeriodSeconds != null) {

@@ -7,13 +7,13 @@ import io.davit.model.error.Reason;
 import io.davit.model.json.Json;
 
 /**
- * What a read of one object asks for: a version it must not be older than, or exactly the state at that version. Empty when any will do.
+ * The options of a get request: a minimum or exact resourceVersion, or empty for any.
  *
- * <p>That {@code resourceVersionMatch} counts here is Davit's own: upstream reads it of lists only. It means what it means there.
+ * <p>Supporting {@code resourceVersionMatch} on a get is a Davit extension. It has the same meaning as on a list.
  */
 public record GetOptions(String resourceVersion, String resourceVersionMatch) {
 
-    /** Reads and validates the options of a request; options that don't fit each other are a bad request with a cause for each. */
+    /** Reads and validates the options of a request. Conflicting options are a bad request with one cause per error. */
     public static GetOptions parse(Query query) {
         if (query.flag("export")) {
             throw ApiException.badRequest("the export parameter, deprecated since v1.14, is no longer supported");
@@ -28,12 +28,12 @@ public record GetOptions(String resourceVersion, String resourceVersionMatch) {
         return options;
     }
 
-    /** Whether the state at that very version is wanted, not one at least as new. */
+    /** Returns whether the exact version is requested, rather than one that is at least as new. */
     public boolean exact() {
         return resourceVersionMatch.equals(VersionMatch.EXACT);
     }
 
-    /** The resourceVersion as a number, 0 when it is unsaid. */
+    /** Returns the resourceVersion as a number, or 0 if it is unset. */
     public long revision() {
         String problem = resourceVersion.isEmpty() ? "" : GoNumber.unsignedProblem(resourceVersion);
         if (!problem.isEmpty()) {

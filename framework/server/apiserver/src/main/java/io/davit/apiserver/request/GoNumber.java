@@ -4,7 +4,7 @@ import io.davit.model.error.ApiException;
 import io.davit.model.json.Json;
 import java.math.BigInteger;
 
-/** Decimal numbers as Go's {@code strconv} reads them, with its error texts. */
+/** Parses decimal numbers like Go's {@code strconv}, with the same error messages. */
 final class GoNumber {
 
     private static final BigInteger UNSIGNED_MAX = BigInteger.TWO.pow(64).subtract(BigInteger.ONE);
@@ -23,7 +23,7 @@ final class GoNumber {
         }
     }
 
-    /** What is wrong with an unsigned 64-bit number; empty when nothing is. */
+    /** Validates an unsigned 64-bit number. Returns the error, or an empty string. */
     static String unsignedProblem(String text) {
         if (!isDigits(text)) {
             return syntax("ParseUint", text);
@@ -31,7 +31,7 @@ final class GoNumber {
         return text.length() > 19 && !fits(text) ? range("ParseUint", text) : "";
     }
 
-    /** A decimal number without a sign, at most {@link Long#MAX_VALUE}; 0 for the empty text. */
+    /** Parses an unsigned decimal number, clamped to {@link Long#MAX_VALUE}. An empty string is 0. */
     static long clamped(String digits) {
         if (digits.isEmpty()) {
             return 0;
@@ -48,7 +48,7 @@ final class GoNumber {
         while (start < digits.length() - 1 && digits.charAt(start) == '0') {
             start++;
         }
-        // A longer text cannot fit; it is never turned into a number, which would cost more the longer it is.
+        // Longer strings cannot fit, and are not parsed because the cost grows with their length.
         return digits.length() - start <= 20 && new BigInteger(digits.substring(start)).compareTo(UNSIGNED_MAX) <= 0;
     }
 

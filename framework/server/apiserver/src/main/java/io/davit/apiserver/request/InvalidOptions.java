@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Set;
 import tools.jackson.databind.node.ArrayNode;
 
-/** The rules that the options of several verbs share, and the refusal of options as a whole. */
+/** Validation that the options of several verbs share, and the error for invalid options. */
 final class InvalidOptions {
 
     static final String GROUP = "meta.k8s.io";

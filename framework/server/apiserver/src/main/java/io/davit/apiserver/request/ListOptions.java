@@ -10,15 +10,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a list, a watch or a deletecollection asks for. Selectors are texts; empty ones select everything.
+ * The options of a list, watch or deletecollection request. Selectors are unparsed strings; an empty one matches
+ * everything.
  *
  * @param limit 0 (or less) for no limit
  * @param continueToken empty for a first page
- * @param resourceVersion empty when unsaid
+ * @param resourceVersion empty if unset
  * @param resourceVersionMatch {@code Exact}, {@code NotOlderThan} or empty
- * @param sendInitialEvents null when unsaid
- * @param timeoutSeconds null when unsaid
- * @see <a href="https://kubernetes.io/docs/reference/using-api/api-concepts/#semantics-for-get-and-list">API concepts, semantics for get and list</a>
+ * @param sendInitialEvents null if unset
+ * @param timeoutSeconds null if unset
+ * @see <a href="https://kubernetes.io/docs/reference/using-api/api-concepts/#semantics-for-get-and-list">API concepts,
+ *     semantics for get and list</a>
  */
 public record ListOptions(
         String labelSelector,
@@ -35,7 +37,10 @@ public record ListOptions(
     private static final String KIND = "ListOptions";
     private static final FieldPath INITIAL_EVENTS = FieldPath.of("sendInitialEvents");
 
-    /** Reads and validates the options of a request. {@code watchPath}: a deprecated {@code watch/} path, a watch whatever the query says. */
+    /**
+     * Reads and validates the options of a request. {@code watchPath} is true for a deprecated {@code watch/} path,
+     * which is a watch regardless of the query.
+     */
     public static ListOptions parse(Query query, boolean watchPath) {
         Long limit = query.number("limit");
         ListOptions options = new ListOptions(
@@ -49,7 +54,7 @@ public record ListOptions(
                 query.number("timeoutSeconds"),
                 limit == null ? 0 : limit,
                 query.first("continue"));
-        // What cannot be read at all is told before what is not allowed.
+        // Syntax errors are reported before validation errors.
         LabelSelector.parse(options.labelSelector());
         FieldSelector.parse(options.fieldSelector());
         FieldErrors errors = new FieldErrors();
@@ -70,7 +75,9 @@ public record ListOptions(
         return resourceVersionMatch.equals(VersionMatch.NOT_OLDER_THAN);
     }
 
-    /** The resourceVersion as a number; 0 when it is unsaid. A text that is none is refused as {@code list} refuses it. */
+    /**
+     * Returns the resourceVersion as a number, or 0 if it is unset. An invalid value fails with the error of a list.
+     */
     public long listRevision() {
         String problem = revisionProblem();
         if (!problem.isEmpty()) {
@@ -80,7 +87,9 @@ public record ListOptions(
         return revision();
     }
 
-    /** The resourceVersion as a number; 0 when it is unsaid. A text that is none is refused as {@code watch} refuses it. */
+    /**
+     * Returns the resourceVersion as a number, or 0 if it is unset. An invalid value fails with the error of a watch.
+     */
     public long watchRevision(String group, String resource) {
         String problem = revisionProblem();
         if (!problem.isEmpty()) {
@@ -95,7 +104,7 @@ public record ListOptions(
         return resourceVersion.isEmpty() ? "" : GoNumber.unsignedProblem(resourceVersion);
     }
 
-    /** Numbers beyond 63 bits are versions no store will ever reach; they all stand in a future that far away. */
+    /** Clamps numbers beyond 63 bits, which no store will ever reach. */
     private long revision() {
         return GoNumber.clamped(resourceVersion);
     }
@@ -128,7 +137,10 @@ public record ListOptions(
         }
     }
 
-    /** A watch from nowhere, or from 0, is one with initial events, as though that and a match had been asked for. */
+    /**
+     * A watch with an unset or 0 resourceVersion sends initial events, as if {@code sendInitialEvents} and a match had
+     * been set.
+     */
     private boolean beginsWithAll() {
         return sendInitialEvents == null && (resourceVersion.isEmpty() || resourceVersion.equals("0"));
     }

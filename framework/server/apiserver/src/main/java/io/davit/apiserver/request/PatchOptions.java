@@ -4,7 +4,10 @@ import io.davit.model.error.FieldErrors;
 import io.davit.model.error.FieldPath;
 import io.davit.registry.write.FieldValidation;
 
-/** How an object is to be patched. {@code fieldManager} is empty when unsaid; {@code force} is for server-side apply only. */
+/**
+ * The options of a patch request. {@code fieldManager} is empty if unset; {@code force} applies only to server-side
+ * apply.
+ */
 public record PatchOptions(boolean dryRun, boolean force, String fieldManager, FieldValidation fieldValidation) {
 
     /** Reads and validates the options of a request; {@code apply} says whether the patch is a server-side apply. */

@@ -10,7 +10,7 @@ final class Percent {
 
     private Percent() {}
 
-    /** The decoded path; {@code +} stays. A broken escape is a bad request. */
+    /** Decodes a path, keeping {@code +}. An invalid escape is a bad request. */
     static String decodePath(String raw) {
         String decoded = decode(raw, false);
         if (decoded == null) {
@@ -19,7 +19,7 @@ final class Percent {
         return decoded;
     }
 
-    /** The decoded name or value of a query, where {@code +} is a blank; null when an escape is broken. */
+    /** Decodes a query name or value, in which {@code +} is a space. Returns null for an invalid escape. */
     static @Nullable String decodeQuery(String raw) {
         return decode(raw, true);
     }

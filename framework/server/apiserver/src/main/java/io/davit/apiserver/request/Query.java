@@ -7,10 +7,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The parameters of a URL's query, in order, each with all its values.
+ * The query parameters of a URL, in order, each with all its values.
  *
- * <p>Parameters that cannot be read (a broken escape, or a semicolon in them) are left out rather than refused, as Go's
- * {@code net/url} does. Names have case.
+ * <p>Malformed parameters (with an invalid escape or a semicolon) are ignored, as in Go's {@code net/url}. Names are
+ * case-sensitive.
  */
 public record Query(Map<String, List<String>> parameters) {
 
@@ -57,7 +57,10 @@ public record Query(Map<String, List<String>> parameters) {
         return values.isEmpty() ? "" : values.getFirst();
     }
 
-    /** A flag: absent, {@code 0} and {@code false} in any case are false; everything else, the empty text included, is true. */
+    /**
+     * Reads a boolean. An absent parameter, {@code 0} and {@code false} (case-insensitive) are false; any other value,
+     * even an empty one, is true.
+     */
     public boolean flag(String name) {
         if (!has(name)) {
             return false;
@@ -66,12 +69,15 @@ public record Query(Map<String, List<String>> parameters) {
         return !value.equals("0") && !value.equalsIgnoreCase("false");
     }
 
-    /** A flag that may be left unsaid. */
+    /** Reads a boolean, or returns null if it is absent. */
     public @Nullable Boolean optionalFlag(String name) {
         return has(name) ? flag(name) : null;
     }
 
-    /** A 64-bit decimal number, null when absent. What is no number is a bad request in the words of Go's {@code strconv}. */
+    /**
+     * Reads a 64-bit decimal number, or returns null if it is absent. An invalid number is a bad request with the
+     * message of Go's {@code strconv}.
+     */
     public @Nullable Long number(String name) {
         return has(name) ? (Long) GoNumber.parseInt(first(name)) : null;
     }

@@ -10,22 +10,25 @@ import java.util.Locale;
 import java.util.Set;
 
 /**
- * What a request is about, as authorization, audit and admission see it. Absent parts are empty strings.
+ * The attributes of a request for authorization, audit and admission, like {@code RequestInfo} in k8s.io/apiserver.
+ * Absent parts are empty strings.
  *
- * <p>The reading is lenient on purpose: every path below {@code /api} or {@code /apis} that is long enough is a resource request,
- * whether or not such a resource exists, so that a rule can never be dodged by spelling. Which paths are served is
- * {@link ResourcePath}'s and the router's matter.
+ * <p>Parsing is deliberately lenient: any sufficiently long path under {@code /api} or {@code /apis} is a resource
+ * request, even if the resource does not exist, so that an unusual spelling cannot bypass a rule. {@link ResourcePath}
+ * and the router decide which paths are served.
  *
- * @param resourceRequest whether the path names a resource; otherwise only {@code path} and {@code verb} (the method in lower case) count
+ * @param resourceRequest whether the path names a resource; if not, only {@code path} and {@code verb} (the lowercase
+ *     method) are meaningful
  * @param path the decoded path
  * @param verb get, list, watch, create, update, patch, delete, deletecollection, proxy; empty for methods without one
  * @param apiPrefix {@code api} or {@code apis}
  * @param namespace also set for the namespace itself: {@code /api/v1/namespaces/x}
- * @param name also set for a list or watch whose field selector asks for one {@code metadata.name}
- * @param fieldSelector as the query has it; only of a list, a watch or the deletion of a collection
- * @param labelSelector the same
- * @param parts resource, name, subresource and whatever follows
- * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/authorization/">Authorization overview, request verbs</a>
+ * @param name also set for a list or watch whose field selector requires one {@code metadata.name}
+ * @param fieldSelector the unparsed selector of a list, watch or deletecollection
+ * @param labelSelector the unparsed selector of a list, watch or deletecollection
+ * @param parts the resource, name, subresource and any further segments
+ * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/authorization/">Authorization overview, request
+ *     verbs</a>
  */
 public record RequestInfo(
         boolean resourceRequest,
@@ -52,12 +55,12 @@ public record RequestInfo(
         parts = List.copyOf(parts);
     }
 
-    /** Reads a request from its method, its path as sent (percent-encoded, without the query) and its query. */
+    /** Parses a request from its method, its raw path (percent-encoded, without the query) and its query. */
     public static RequestInfo parse(String method, String rawPath, Query query) {
         return of(method, Percent.decodePath(rawPath), query);
     }
 
-    /** The same from a decoded path. */
+    /** Parses a request whose path is already decoded. */
     public static RequestInfo of(String method, String path, Query query) {
         List<String> parts = ResourcePath.split(path);
         if (parts.size() < 3) {
@@ -131,7 +134,7 @@ public record RequestInfo(
         };
     }
 
-    /** What authorization is asked for. */
+    /** Returns the action to authorize. */
     public Action action() {
         return resourceRequest
                 ? new Action.OnResource(
@@ -151,12 +154,12 @@ public record RequestInfo(
         return new GroupVersionResource(group, version, resource);
     }
 
-    /** Whether it lasts as long as the client wants. */
+    /** Returns whether the request is long-running, and so exempt from the request timeout. */
     public boolean isLongRunning() {
         return LONG_VERBS.contains(verb) || LONG_SUBRESOURCES.contains(subresource);
     }
 
-    /** Whether it changes nothing: get, list, watch, or a GET or HEAD of another path. */
+    /** Returns whether the request is read-only: get, list, watch, or a GET or HEAD of a non-resource path. */
     public boolean readOnly() {
         return switch (verb) {
             case "get", "list", "watch", "head", "options" -> true;

@@ -6,19 +6,19 @@ import io.davit.model.text.UnreadableException;
 import io.davit.registry.request.Deadline;
 import java.time.Duration;
 
-/** How long a request may take: as long as its {@code timeout} says, but no longer than the server lets it. */
+/** Computes a request's deadline from its {@code timeout} parameter, capped at the server's request timeout. */
 public final class RequestTimeout {
 
-    /** What is longer waits for something that will not come. */
+    /** The maximum duration of a write. One that takes longer is assumed to be stuck. */
     private static final Duration LONGEST_WRITE = Duration.ofSeconds(34);
 
     private RequestTimeout() {}
 
     /**
-     * The deadline of a request that has just come.
+     * Returns the deadline of a request that has just arrived.
      *
-     * @param most how long the server lets any request take
-     * @throws ApiException 400 when its timeout cannot be read
+     * @param most the server's request timeout
+     * @throws ApiException 400 if the timeout parameter is invalid
      */
     public static Deadline of(RequestInfo info, Query query, Duration most) {
         if (info.isLongRunning()) {

@@ -32,10 +32,10 @@ public record ResourcePath(
         @Nullable String rest) {
 
     /**
-     * Reads a decoded path; null when it has none of the shapes.
+     * Parses a decoded path. Returns null if it matches none of the patterns.
      *
-     * @param clusterSubresource whether the group-version's resource {@code namespaces} (first argument: the group-version) has
-     *     the subresource of the second argument: {@code namespaces/x/status} is then the namespace's status, not a collection
+     * @param clusterSubresource tests whether {@code namespaces} in a group version has a given subresource, in which
+     *     case {@code namespaces/x/status} is the namespace's status rather than a collection
      */
     public static @Nullable ResourcePath parse(String path, BiPredicate<GroupVersion, String> clusterSubresource) {
         if (path.startsWith("//")) {
@@ -73,7 +73,7 @@ public record ResourcePath(
                 parts.size() > 3 ? String.join("/", parts.subList(3, parts.size())) : null);
     }
 
-    /** The segments of a path; slashes at either end do not count. */
+    /** Splits a path into segments, ignoring leading and trailing slashes. */
     static List<String> split(String path) {
         int start = 0;
         int end = path.length();

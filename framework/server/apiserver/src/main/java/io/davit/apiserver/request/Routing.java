@@ -7,8 +7,8 @@ import io.davit.model.error.ApiException;
 import java.util.Set;
 
 /**
- * Whether a path is there and takes a method. Built-in resources are served as upstream's router serves them, from a table of exact
- * paths; custom ones leniently, by what {@link RequestInfo} reads.
+ * Checks that a path exists and supports the request's method. Built-in resources are matched against exact paths, as
+ * in upstream's router. Custom resources are matched leniently, from the {@link RequestInfo}.
  */
 public final class Routing {
 
@@ -17,7 +17,7 @@ public final class Routing {
 
     private Routing() {}
 
-    /** Passes, or throws the 404 or 405 of upstream's router, or the 400 of a name that cannot be one. */
+    /** Throws the 404 or 405 of upstream's router if no route matches, or 400 for an invalid name. */
     public static void builtIn(String method, ResourcePath path, ResourceDefinition definition) {
         Set<String> verbs = path.watch() ? watchVerbs(path, definition) : verbs(path, definition);
         if (verbs.isEmpty()) {
@@ -34,7 +34,10 @@ public final class Routing {
         }
     }
 
-    /** Passes; or throws what upstream's handler of custom resources answers; or is false where that lets nobody answer. */
+    /**
+     * Throws the errors of upstream's custom resource handler. Returns false if that handler would not serve the
+     * request.
+     */
     public static boolean custom(RequestInfo request, ResourceDefinition definition) {
         boolean inNamespace = !request.namespace().isEmpty();
         if (definition.namespaced() ? !inNamespace && !ACROSS_NAMESPACES.contains(request.verb()) : inNamespace) {

@@ -2,14 +2,17 @@ package io.davit.apiserver.request;
 
 import io.davit.model.error.ApiException;
 
-/** The one name that the query of a list or watch asks for. */
+/** Extracts the object name that a list or watch selects. */
 final class SelectedName {
 
     private static final String FIELD = "metadata.name";
 
     private SelectedName() {}
 
-    /** The name that {@code fieldSelector=metadata.name=x} requires; empty when none, or when the query as a whole cannot be read. */
+    /**
+     * Returns the name that {@code fieldSelector=metadata.name=x} requires; empty if there is none or the query is
+     * invalid.
+     */
     static String in(Query query) {
         String selector = query.first("fieldSelector");
         if (!selector.contains(FIELD) || !isReadable(query)) {
@@ -31,7 +34,7 @@ final class SelectedName {
             query.number("timeoutSeconds");
             return true;
         } catch (ApiException e) {
-            // The endpoint will refuse the query with this very error; authorization must not stumble over it.
+            // The endpoint rejects the query with the same error, so authorization must not fail on it.
             return false;
         }
     }

@@ -5,9 +5,10 @@ import io.davit.model.error.FieldPath;
 import java.util.List;
 
 /**
- * The values of {@code resourceVersionMatch}, and what must come with them.
+ * The values of {@code resourceVersionMatch}, and their validation.
  *
- * @see <a href="https://kubernetes.io/docs/reference/using-api/api-concepts/#semantics-for-get-and-list">API concepts, semantics for get and list</a>
+ * @see <a href="https://kubernetes.io/docs/reference/using-api/api-concepts/#semantics-for-get-and-list">API concepts,
+ *     semantics for get and list</a>
  */
 final class VersionMatch {
 

@@ -1,4 +1,4 @@
-/** What a request asks for, read from its method, path and query before anything is looked up. */
+/** Parses the method, path and query of a request, before any lookup. */
 @NullMarked
 package io.davit.apiserver.request;
 

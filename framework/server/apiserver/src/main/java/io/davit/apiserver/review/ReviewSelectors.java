@@ -11,7 +11,7 @@ import java.util.List;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The selectors of an access review: what is wrong with them, and whether they can be taken into account.
+ * Validates the selectors of an access review, and determines which of them can be evaluated.
  *
  * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/webhook/">Authorization with selectors</a>
  */
@@ -21,7 +21,7 @@ final class ReviewSelectors {
 
     private ReviewSelectors() {}
 
-    /** Collects what is wrong with the selectors in {@code resourceAttributes}. */
+    /** Validates the selectors in {@code resourceAttributes}. */
     static void check(JsonNode resource, FieldErrors errors) {
         form(resource.path("fieldSelector"), RESOURCE.child("fieldSelector"), false, errors);
         form(resource.path("labelSelector"), RESOURCE.child("labelSelector"), true, errors);
@@ -65,7 +65,7 @@ final class ReviewSelectors {
                 }
             }
             default -> {
-                // Newer clients may know operators that are not known here.
+                // Newer clients may use operators that this server does not know.
             }
         }
         if (labels) {
@@ -78,7 +78,7 @@ final class ReviewSelectors {
         }
     }
 
-    /** Which selectors were left out of the decision, as {@code evaluationError} tells it; empty when none were. */
+    /** Returns the {@code evaluationError} for selectors that were ignored; empty if none were. */
     static String ignored(JsonNode resource) {
         List<String> told = new ArrayList<>();
         tell("fieldSelector", resource.path("fieldSelector"), false, told);
@@ -119,7 +119,7 @@ final class ReviewSelectors {
                 .contains(requirement.path("operator").asString(""));
     }
 
-    /** Only a field that has, or has not, one value can be looked for. */
+    /** Field selectors only support equality or inequality with a single value. */
     private static boolean isFieldRequirement(JsonNode requirement) {
         return List.of("In", "NotIn").contains(requirement.path("operator").asString(""))
                 && requirement.path("values").size() == 1;

@@ -23,9 +23,10 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Answers the reviews of {@code authentication.k8s.io} and {@code authorization.k8s.io}.
+ * Evaluates the reviews of {@code authentication.k8s.io} and {@code authorization.k8s.io}.
  *
- * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/authorization/#checking-api-access">Checking API access</a>
+ * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/authorization/#checking-api-access">Checking
+ *     API access</a>
  */
 public final class Reviews {
 
@@ -33,7 +34,7 @@ public final class Reviews {
     private static final Set<String> GROUPS = Set.of("authentication.k8s.io", AUTHORIZATION);
     private static final FieldPath SPEC = FieldPath.of("spec");
 
-    /** What is in the metadata of a review that was sent without any. */
+    /** The metadata fields that the server sets on a review that was sent without metadata. */
     private static final Set<String> METADATA = Set.of("namespace", "managedFields");
 
     private final Tokens tokens;
@@ -52,10 +53,10 @@ public final class Reviews {
     }
 
     /**
-     * The review with its status.
+     * Evaluates a review and returns it with its status.
      *
-     * @param review as it was sent, read and normalised
-     * @param namespace the one in the path, or empty
+     * @param review the decoded and normalized request body
+     * @param namespace the namespace in the path, or empty
      */
     public ObjectNode answer(ObjectNode review, Caller caller, String namespace) {
         String kind = review.path("kind").asString("");
@@ -184,7 +185,9 @@ public final class Reviews {
         return new Caller(text(spec, "user"), text(spec, "uid"), texts(spec.path("groups")), Map.of());
     }
 
-    /** @param namespace where a local review must stay; null for the others */
+    /**
+     * @param namespace the namespace that a local review is restricted to; null for other reviews
+     */
     private static void check(ObjectNode review, boolean ofSomeone, @Nullable String namespace) {
         FieldErrors errors = new FieldErrors();
         JsonNode spec = review.path("spec");

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Whom bearer tokens belong to. */
+/** Authenticates bearer tokens for TokenReviews. */
 @FunctionalInterface
 public interface Tokens {
 
@@ -19,9 +19,9 @@ public interface Tokens {
     Owner owner(String token, List<String> audiences, Consumer<String> rejections);
 
     /**
-     * Whom a token stands for.
+     * The user of a token.
      *
-     * @param audiences those of the ones asked for that it is meant for
+     * @param audiences the requested audiences for which the token is valid
      */
     record Owner(Caller caller, List<String> audiences) {}
 }

@@ -1,4 +1,4 @@
-/** Reviews: questions about identities and rights that are posted like objects and answered, but never stored. */
+/** Token and access reviews, which are created like objects but never stored. */
 @NullMarked
 package io.davit.apiserver.review;
 

@@ -4,14 +4,19 @@ import io.davit.registry.request.Caller;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Lets in who shows no credentials, as {@code system:anonymous}. Whoever shows wrong ones is refused. */
+/**
+ * Authenticates requests without credentials as {@code system:anonymous}. Requests with invalid credentials are still
+ * rejected.
+ */
 public final class AnonymousUsers implements Authenticator {
 
     private static final Identity ANONYMOUS = Identity.of(Caller.of("system:anonymous", Identity.UNAUTHENTICATED));
 
     private final Predicate<String> paths;
 
-    /** @param paths what they may ask for */
+    /**
+     * @param paths the paths that allow anonymous access
+     */
     public AnonymousUsers(Predicate<String> paths) {
         this.paths = paths;
     }

@@ -8,10 +8,13 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Asks authenticators in order until one knows who has shown the credentials. One that fails knows nobody. */
+/**
+ * Tries authenticators in order until one succeeds. An authenticator that throws is treated as not recognizing the
+ * credentials.
+ */
 public final class Authenticators implements Tokens, AutoCloseable {
 
-    /** Instead of an answer that has to be waited for. */
+    /** A sentinel for a result that requires blocking. */
     static final Identity LATER = Identity.of(Caller.of(""));
 
     private static final Logger LOG = LoggerFactory.getLogger(Authenticators.class);
@@ -22,13 +25,13 @@ public final class Authenticators implements Tokens, AutoCloseable {
         this.all = List.copyOf(all);
     }
 
-    /** The client; null when nobody knows it, {@link #LATER} when {@link #await} has to find out. */
+    /** Authenticates without blocking. Returns null on failure, or {@link #LATER} if {@link #await} must be used. */
     @Nullable
     Identity ask(Credentials shown) {
         return ask(shown, false);
     }
 
-    /** The client; null when nobody knows it. It may take some time. */
+    /** Authenticates, blocking if necessary. Returns null on failure. */
     @Nullable
     Identity await(Credentials shown) {
         return ask(shown, true);
@@ -41,7 +44,7 @@ public final class Authenticators implements Tokens, AutoCloseable {
         return found == null ? null : new Owner(found.caller(), found.among(wanted));
     }
 
-    /** Ends what authenticators do beside answering. */
+    /** Stops the authenticators' background tasks. */
     @Override
     public void close() throws Exception {
         for (Authenticator each : all) {

@@ -21,9 +21,11 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * New nodes, by tokens that are kept as Secrets of the type {@code bootstrap.kubernetes.io/token}.
+ * Authenticates joining nodes by bootstrap tokens, which are stored in Secrets of type {@code
+ * bootstrap.kubernetes.io/token}.
  *
- * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/bootstrap-tokens/">Authenticating with Bootstrap Tokens</a>
+ * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/bootstrap-tokens/">Authenticating with
+ *     Bootstrap Tokens</a>
  */
 public final class BootstrapTokens implements Authenticator {
 
@@ -73,7 +75,7 @@ public final class BootstrapTokens implements Authenticator {
         return Identity.of(new Caller("system:bootstrap:" + id, "", groups, Map.of()));
     }
 
-    /** A time that cannot be read is over. */
+    /** An invalid expiration time counts as expired. */
     private boolean hasEnded(String expiration) {
         try {
             return !expiration.isEmpty()

@@ -12,7 +12,10 @@ import java.util.function.Supplier;
 import javax.security.auth.x500.X500Principal;
 import org.jspecify.annotations.Nullable;
 
-/** Users by client certificate: the common name is theirs, the organisations are their groups. Its fingerprint tells in audits which one it was. */
+/**
+ * Authenticates X.509 client certificates. The common name is the user name, the organizations are the groups, and the
+ * fingerprint identifies the credential in audit events.
+ */
 public final class ClientCertificates implements Authenticator {
 
     private static final String CREDENTIAL = "authentication.kubernetes.io/credential-id";
@@ -21,12 +24,14 @@ public final class ClientCertificates implements Authenticator {
 
     private final @Nullable Supplier<List<X509Certificate>> authorities;
 
-    /** For a server that no client reaches with a certificate of another authority. */
+    /** Creates an authenticator for a server whose TLS layer only accepts certificates of client CAs. */
     public ClientCertificates() {
         this.authorities = null;
     }
 
-    /** @param authorities whose certificates count: others are a proxy's */
+    /**
+     * @param authorities the client CAs; certificates of other CAs belong to proxies
+     */
     public ClientCertificates(Supplier<List<X509Certificate>> authorities) {
         this.authorities = authorities;
     }
@@ -42,7 +47,7 @@ public final class ClientCertificates implements Authenticator {
         }
         long secondsLeft = connection.secondsLeft();
         EXPIRATION.add(secondsLeft);
-        // a connection may outlast the certificate that it began with
+        // a connection may outlive its certificate
         return secondsLeft < 0 ? null : certified;
     }
 
@@ -51,7 +56,7 @@ public final class ClientCertificates implements Authenticator {
         return owner == null ? "" : owner.caller().name();
     }
 
-    /** Null when it names nobody. */
+    /** Returns null if the certificate names no user. */
     static @Nullable Identity owner(X509Certificate certificate) {
         X500Principal subject = certificate.getSubjectX500Principal();
         String name = DistinguishedName.values(subject, "CN").stream().reduce("", (first, last) -> last);

@@ -24,11 +24,12 @@ import org.springframework.http.server.reactive.ServerHttpRequestDecorator;
 import reactor.netty.Connection;
 
 /**
- * What the client at the other end of a connection shows of itself: the certificate of its TLS session, and the bearer token of its latest request.
+ * Caches authentication data per connection: the certificate of the TLS session and the bearer token of the latest
+ * request.
  *
- * <p>Only what follows from these alone is kept, the certificate's user and the token's digest, and only as long as they stay the same. Whose the
- * token is, and whether it is anybody's, is asked with every request. Asking the session for a certificate that is not there costs an
- * exception with the stack of a whole request.
+ * <p>Only derived values are cached (the certificate's user and the token's digest), and only while their source is
+ * unchanged. The token is still authenticated on every request. The cache avoids querying the session for a missing
+ * certificate, which throws an exception with a deep stack trace.
  */
 final class ClientConnection {
 
@@ -54,13 +55,16 @@ final class ClientConnection {
                 certificate == null ? 0 : certificate.getNotAfter().toInstant().toEpochMilli();
     }
 
-    /** Those of the request's connection, on whose event loop this is asked; null for a request without a connection. */
+    /**
+     * Returns the data of the request's connection, or null for an in-process request. Must be called on the
+     * connection's event loop.
+     */
     static @Nullable ClientConnection of(ServerHttpRequest request) {
         if (request instanceof LocalRequest) {
             return null;
         }
         Connection connection = ServerHttpRequestDecorator.getNativeRequest(request);
-        // the streams of HTTP/2 are channels of their own
+        // each HTTP/2 stream is a child channel of the connection
         Channel channel =
                 connection.channel() instanceof Http2StreamChannel stream ? stream.parent() : connection.channel();
         SslHandler tls = channel.pipeline().get(SslHandler.class);
@@ -74,12 +78,12 @@ final class ClientConnection {
         return known;
     }
 
-    @SuppressWarnings("ReferenceEquality") // another session may be equal, and show another certificate
+    @SuppressWarnings("ReferenceEquality") // an equal session may have a different certificate
     private boolean isOf(@Nullable SSLSession now) {
         return session == now;
     }
 
-    /** Where the request is answered. */
+    /** Returns the event loop that serves the request. */
     static EventLoop eventLoop(ServerHttpRequest request) {
         if (request instanceof LocalRequest local) {
             return local.eventLoop();
@@ -94,18 +98,18 @@ final class ClientConnection {
         return certificate;
     }
 
-    /** Who the client certificate says it is; null when there is none. */
+    /** Returns the identity in the client certificate, or null. */
     @Nullable
     Identity certified() {
         return certified;
     }
 
-    /** How long the client certificate is still valid; negative when it no longer is. */
+    /** Returns the remaining validity of the client certificate in seconds; negative if it has expired. */
     long secondsLeft() {
         return (expires - System.currentTimeMillis()) / 1000;
     }
 
-    /** Whether one of the authorities has signed the certificate, for a client. */
+    /** Returns whether one of the CAs signed the certificate for client authentication. */
     synchronized boolean isSignedBy(List<X509Certificate> authorities) {
         return !chain.isEmpty() && signed.computeIfAbsent(authorities, this::verify);
     }
@@ -131,7 +135,7 @@ final class ClientConnection {
         return digest;
     }
 
-    /** What a service account's token says; its signature is verified once. */
+    /** Returns the claims of a service account token, verifying its signature only once. */
     synchronized @Nullable AccountToken accountToken(String shown, Function<String, @Nullable AccountToken> reader) {
         if (!shown.equals(read)) {
             accountToken = reader.apply(shown);
@@ -149,7 +153,7 @@ final class ClientConnection {
                     .map(X509Certificate.class::cast)
                     .toList();
         } catch (SSLPeerUnverifiedException e) {
-            // the client has shown none
+            // the client presented no certificate
             return List.of();
         }
     }

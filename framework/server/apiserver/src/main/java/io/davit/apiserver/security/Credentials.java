@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.server.reactive.ServerHttpRequest;
 
-/** What a client shows of itself with a request. It is never logged. */
+/** The credentials that a client presents with a request. They are never logged. */
 public final class Credentials {
 
     private static final String BEARER = "bearer ";
@@ -46,12 +46,12 @@ public final class Credentials {
                 _ -> {});
     }
 
-    /** A token alone, which somebody asks about. */
+    /** Creates credentials for the token of a TokenReview. */
     static Credentials token(String token, List<String> audiences, Consumer<String> rejections) {
         return new Credentials(null, new HttpHeaders(), "", bearer(BEARER + token), audiences, rejections);
     }
 
-    /** The client's certificate, which an authority of this server has signed; null when it has shown none. */
+    /** Returns the client certificate, which a trusted CA has signed, or null if none was presented. */
     public @Nullable X509Certificate certificate() {
         return connection == null ? null : connection.certificate();
     }
@@ -61,22 +61,22 @@ public final class Credentials {
         return token;
     }
 
-    /** The headers of the request, not to be changed. There are none when somebody asks whose a token is. */
+    /** Returns the request headers, which must not be modified. They are empty for a TokenReview. */
     public HttpHeaders headers() {
         return headers;
     }
 
-    /** What is asked for, without the query. */
+    /** Returns the request path, without the query. */
     public String path() {
         return path;
     }
 
-    /** Whom the credentials are shown to: this server, or those that a {@code TokenReview} names. */
+    /** Returns the expected audiences: this server, or those in a {@code TokenReview}. */
     public List<String> audiences() {
         return audiences;
     }
 
-    /** What is remembered of the client; null for a local request, and when somebody asks whose a token is. */
+    /** Returns the per-connection cache, or null for an in-process request or a TokenReview. */
     @Nullable
     ClientConnection connection() {
         return connection;

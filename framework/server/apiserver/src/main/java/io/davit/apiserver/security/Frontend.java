@@ -7,11 +7,14 @@ import reactor.core.publisher.Mono;
 import reactor.netty.http.server.HttpServerRequest;
 import reactor.netty.http.server.HttpServerResponse;
 
-/** Pages for browsers on the port of the API. A frontend sees each request before authentication, and may answer it or change its headers. */
+/**
+ * Serves browser pages on the API port. A frontend sees each request before authentication, and may respond to it or
+ * change its headers.
+ */
 @FunctionalInterface
 public interface Frontend {
 
-    /** The answer; null to pass the request on to the API. Called on the event loop. */
+    /** Returns the response, or null to pass the request on to the API. Called on the event loop. */
     @Nullable
     Mono<Void> answer(Visit visit);
 
@@ -26,8 +29,8 @@ public interface Frontend {
     /**
      * An authenticated client.
      *
-     * @param token its bearer token; empty when it has shown none
-     * @param notAfter the end of its certificate; {@link Instant#MAX} when it has shown none
+     * @param token the client's bearer token; empty if it presented none
+     * @param notAfter the expiry of its certificate; {@link Instant#MAX} if it presented none
      */
     record Visitor(Caller caller, String token, Instant notAfter) {
 

@@ -23,7 +23,9 @@ public final class FrontendFilter implements WebFilter {
     private final Authenticators authenticators;
     private final Duration timeout;
 
-    /** @param timeout how long any request may take */
+    /**
+     * @param timeout the server's request timeout
+     */
     public FrontendFilter(Frontend frontend, Authenticators authenticators, Duration timeout) {
         this.frontend = frontend;
         this.authenticators = authenticators;

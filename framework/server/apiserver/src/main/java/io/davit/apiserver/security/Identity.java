@@ -6,14 +6,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Whom credentials stand for.
+ * The result of a successful authentication.
  *
- * @param caller also in {@code system:authenticated}, unless in {@code system:unauthenticated}
- * @param audiences the servers that may accept the credentials
+ * @param caller the user, who is added to {@code system:authenticated} unless in {@code system:unauthenticated}
+ * @param audiences the audiences for which the credentials are valid
  */
 public record Identity(Caller caller, List<String> audiences) {
 
-    /** This server, as tokens call it. */
+    /** The audience of this server. */
     static final List<String> HERE = List.of(TokenRequests.API_SERVER);
 
     static final String UNAUTHENTICATED = "system:unauthenticated";
@@ -24,12 +24,12 @@ public record Identity(Caller caller, List<String> audiences) {
         audiences = List.copyOf(audiences);
     }
 
-    /** Somebody whom this server may let in, and no other. */
+    /** Creates an identity that is only valid for this server. */
     public static Identity of(Caller caller) {
         return new Identity(caller, HERE);
     }
 
-    /** Those of the audiences that may accept the credentials. */
+    /** Returns those of the given audiences for which the credentials are valid. */
     List<String> among(List<String> wanted) {
         return wanted.equals(audiences)
                 ? audiences

@@ -27,7 +27,7 @@ import org.springframework.http.server.reactive.ServerHttpRequestDecorator;
 import reactor.netty.http.server.HttpServerRequest;
 
 /**
- * Lets a caller act as somebody else whom the {@code Impersonate-} headers name, if she may.
+ * Authorizes and applies the {@code Impersonate-} headers of a request.
  *
  * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/user-impersonation/">User Impersonation</a>
  */
@@ -50,12 +50,12 @@ final class Impersonation {
         this.authorizer = authorizer;
     }
 
-    /** As whom the request is to be treated: the caller herself when no header names anybody. */
+    /** Returns the impersonated user, or the authenticated user if there are no impersonation headers. */
     Caller caller(Caller known, ServerHttpRequest request, Action action) {
         return isAsked(request) ? wanted(known, request.getHeaders(), action) : known;
     }
 
-    /** Looks at Netty's own headers where there are any: Spring copies all names to list them. */
+    /** Inspects Netty's headers directly if possible, because Spring copies all names to list them. */
     private static boolean isAsked(ServerHttpRequest request) {
         if (request instanceof LocalRequest) {
             return request.getHeaders().headerNames().stream().anyMatch(Impersonation::hasPrefix);
@@ -113,7 +113,7 @@ final class Impersonation {
         return new Caller(name, uid, groups, extra);
     }
 
-    /** Keys may have characters that names of headers cannot have. */
+    /** Unescapes an extra key, which may contain characters that are not allowed in header names. */
     private static String unescaped(String key) {
         try {
             return URLDecoder.decode(key.replace("+", "%2B"), StandardCharsets.UTF_8);
@@ -209,7 +209,7 @@ final class Impersonation {
                 && Names.dns1123Subdomain(parts[3]).isEmpty();
     }
 
-    /** All that makes up the wanted identity, each as something that one may have a right to. */
+    /** Returns one action to authorize for each attribute of the impersonated identity. */
     private static List<Action> parts(Caller wanted, String group, String verb) {
         List<Action> parts = new ArrayList<>();
         parts.add(named(wanted.name(), group, verb));
@@ -233,7 +233,7 @@ final class Impersonation {
                 : new Action.OnResource(verb, group, "users", "", "", name);
     }
 
-    /** With the groups that somebody of this name is always in. */
+    /** Adds the groups that the user name implies. */
     private static Caller complete(Caller wanted) {
         List<String> groups = new ArrayList<>(wanted.groups());
         String[] account = wanted.name().split(":", 4);
@@ -247,7 +247,7 @@ final class Impersonation {
         return new Caller(wanted.name(), wanted.uid(), groups, wanted.extra());
     }
 
-    /** As Go prints it, which is what upstream's refusal says. */
+    /** Formats the user as Go does, to match upstream's error message. */
     private static String shown(Caller wanted) {
         String groups = wanted.groups().isEmpty() ? "(nil)" : list(wanted.groups());
         String extra = wanted.extra().isEmpty()

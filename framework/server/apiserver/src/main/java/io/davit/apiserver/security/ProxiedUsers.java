@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
 
-/** Users that a trusted proxy names in headers. From anybody else the headers mean nothing. */
+/** Authenticates users from the request headers of a trusted proxy. The headers are ignored for other clients. */
 public final class ProxiedUsers implements Authenticator {
 
     private final TrustedProxies proxies;
@@ -67,7 +67,7 @@ public final class ProxiedUsers implements Authenticator {
         return extra;
     }
 
-    /** Keys may have characters that names of headers cannot have. */
+    /** Unescapes an extra key, which may contain characters that are not allowed in header names. */
     private static String key(String escaped) {
         String lower = escaped.toLowerCase(Locale.ROOT);
         try {

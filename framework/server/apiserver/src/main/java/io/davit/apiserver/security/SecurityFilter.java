@@ -39,8 +39,8 @@ import reactor.core.scheduler.Scheduler;
 import reactor.core.scheduler.Schedulers;
 
 /**
- * The way of every request to its answer. The steps and their order are upstream's: request info, authentication, audit, impersonation, priority and
- * fairness, authorization. Each sees what those before it have found out, and a refusal ends the way.
+ * Runs kube-apiserver's handler chain, in its order: request info, authentication, audit, impersonation, priority and
+ * fairness, authorization. Each step sees the results of the earlier ones, and an error ends the chain.
  */
 public final class SecurityFilter implements WebFilter {
 
@@ -63,8 +63,8 @@ public final class SecurityFilter implements WebFilter {
     private final Tracing tracing;
 
     /**
-     * @param consistentReads lets requests wait for what other servers on the same store have written
-     * @param asksOthers whether the authorizer may wait for another server
+     * @param consistentReads delays requests until other servers' writes are visible
+     * @param asksOthers whether the authorizer may block on a webhook
      */
     public SecurityFilter(
             ConsistentReads consistentReads,
@@ -99,7 +99,7 @@ public final class SecurityFilter implements WebFilter {
                 : identify(request, chain);
     }
 
-    /** What others have written counts from the first step on: who is known, and what she may do. */
+    /** Waits for other servers' writes first, because authentication and authorization depend on them. */
     private Mono<Void> catchUp(ApiRequest request, WebFilterChain chain) {
         Scheduler eventLoop = eventLoop(request);
         return Mono.fromFuture(consistentReads.caughtUp(), true)
@@ -117,7 +117,7 @@ public final class SecurityFilter implements WebFilter {
         return Authenticators.LATER.equals(client) ? later(request, shown, chain) : admit(request, client, chain);
     }
 
-    /** The event loop serves others meanwhile, and then takes the request up again. */
+    /** Authenticates on another thread, then resumes on the event loop. */
     private Mono<Void> later(ApiRequest request, Credentials shown, WebFilterChain chain) {
         return await(request, () -> Optional.ofNullable(authenticators.await(shown)))
                 .flatMap(client -> admit(request, client.orElse(null), chain));
@@ -160,7 +160,7 @@ public final class SecurityFilter implements WebFilter {
                 }));
     }
 
-    /** Goes on when the authorizer has decided: at once, or when those have answered whom it asks. */
+    /** Continues after authorization: immediately, or once the authorization webhooks have responded. */
     private Mono<Void> decided(
             ApiRequest request, Caller about, Supplier<ApiRequest> decision, Function<ApiRequest, Mono<Void>> next) {
         if (asksOthers.getAsBoolean() && !RoleAuthorizer.isAdministrator(about)) {
@@ -203,7 +203,7 @@ public final class SecurityFilter implements WebFilter {
         return request.by(caller);
     }
 
-    /** Answers the request when there is a seat for it: at once, or later on the same thread. */
+    /** Serves the request once it has a seat: immediately, or later on the same thread. */
     private Mono<Void> inTurn(ApiRequest request, Function<ApiRequest, Mono<Void>> answer) {
         if (request.info().isLongRunning() && !request.info().verb().equals("watch")) {
             return answer.apply(request);
@@ -258,7 +258,7 @@ public final class SecurityFilter implements WebFilter {
         return Responses.refuse(request, refusal);
     }
 
-    /** Whatever has become of the request, it is counted, and the audit is told. */
+    /** Records metrics and the audit event, whatever the outcome. */
     private static Mono<Void> end(ApiRequest request, Mono<Void> answer) {
         return answer.doFinally(any -> {
             HttpStatusCode code = request.exchange().getResponse().getStatusCode();

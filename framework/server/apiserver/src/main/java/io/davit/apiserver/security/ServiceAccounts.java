@@ -7,7 +7,7 @@ import io.davit.registry.request.Caller;
 import io.davit.registry.subresource.TokenGrant.Named;
 import org.jspecify.annotations.Nullable;
 
-/** Service accounts by the tokens that this server has signed for them. */
+/** Authenticates service account tokens that this server signed. */
 public final class ServiceAccounts implements Authenticator {
 
     private final AccountTokens tokens;

@@ -2,7 +2,7 @@ package io.davit.apiserver.security;
 
 import io.davit.registry.request.Caller;
 
-/** A bearer token that stands for a user, as a line of a token file says. It is never logged. */
+/** A static bearer token and its user, as in a line of a token file. The token is never logged. */
 public record StaticToken(String token, Caller caller) {
 
     @Override

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Users by tokens that were known when the server started. */
+/** Authenticates the static tokens that were configured at startup. */
 public final class StaticTokens implements Authenticator {
 
     private final Map<String, Identity> owners = new HashMap<>();
@@ -27,7 +27,7 @@ public final class StaticTokens implements Authenticator {
         return owners.get(connection == null ? digest(shown.token()) : connection.digest(shown.token()));
     }
 
-    /** Tokens are looked up by digest, so that the time a look-up takes tells nothing about them. */
+    /** Tokens are looked up by digest to prevent timing attacks. */
     static String digest(String token) {
         try {
             byte[] hash = MessageDigest.getInstance("SHA-256").digest(token.getBytes(StandardCharsets.UTF_8));

@@ -15,10 +15,11 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Users by tokens that another server knows. It is asked with a {@code TokenReview}.
+ * Authenticates bearer tokens by sending a {@code TokenReview} to a webhook.
  *
- * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/authentication/#webhook-token-authentication">Webhook Token
- *     Authentication</a>
+ * @see <a
+ *     href="https://kubernetes.io/docs/reference/access-authn-authz/authentication/#webhook-token-authentication">Webhook
+ *     Token Authentication</a>
  */
 public final class WebhookTokens implements Authenticator, AutoCloseable {
 
@@ -27,7 +28,9 @@ public final class WebhookTokens implements Authenticator, AutoCloseable {
     private final String version;
     private final ReviewClient client;
 
-    /** @param version of {@code authentication.k8s.io} that the server speaks */
+    /**
+     * @param version the version of {@code authentication.k8s.io} that the webhook accepts
+     */
     public WebhookTokens(WebhookTarget target, String version) {
         this.version = "authentication.k8s.io/" + version;
         this.client = new ReviewClient(target, PATIENCE);

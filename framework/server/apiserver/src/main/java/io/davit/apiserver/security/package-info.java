@@ -1,4 +1,4 @@
-/** Who makes a request, and whether they may. */
+/** Authentication, impersonation and the security filter chain. */
 @NullMarked
 package io.davit.apiserver.security;
 

@@ -16,9 +16,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Trusts the client certificates of the keyring's authority, and those of the others that it is given.
+ * Trusts client certificates of the keyring's CA and of any additional CAs.
  *
- * <p>Who comes with another is refused in the handshake, where TLS has no words for the reason: the log has them, at most once in a while.
+ * <p>Other certificates fail the handshake. TLS cannot convey the reason, so it is logged, with a rate limit.
  */
 final class ClientTrust extends X509ExtendedTrustManager {
 

@@ -9,8 +9,9 @@ import reactor.netty.http.server.HttpServerResponse;
 import reactor.netty.http.server.compression.GzipOption;
 
 /**
- * Which answers are sent with gzip when the client accepts it: those of known length above 128 KiB, as kube-apiserver does (its feature
- * APIResponseCompression). Streams are not: each of their events must arrive at once. A low level, since clients are near.
+ * Compresses responses with a known length above 128 KiB if the client accepts gzip, like kube-apiserver's
+ * APIResponseCompression. Streams are not compressed, because each event must arrive immediately. The level is low,
+ * because clients are usually nearby.
  */
 public final class Compression {
 
@@ -24,7 +25,7 @@ public final class Compression {
                 .compressOptions(GzipOption.builder().compressionLevel(LEVEL).build());
     }
 
-    /** The documents of OpenAPI v3 are kept by clients, and sent as they are. */
+    /** OpenAPI v3 documents are cached by clients and sent uncompressed. */
     private static boolean isWorthIt(HttpServerRequest request, HttpServerResponse response) {
         HttpHeaders headers = response.responseHeaders();
         if (headers.getInt(HttpHeaderNames.CONTENT_LENGTH, 0) <= AT_LEAST

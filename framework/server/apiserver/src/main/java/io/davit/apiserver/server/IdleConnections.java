@@ -10,12 +10,15 @@ import java.util.concurrent.TimeUnit;
 import reactor.netty.channel.ChannelOperations;
 
 /**
- * Closes a connection on which nothing was sent or received for a while, unless a request is being answered. A watch is being answered, however
- * quiet it is; a request whose body stopped in the middle is not.
+ * Closes idle connections that have no response in progress. A quiet watch keeps its connection open; a stalled request
+ * body does not.
  */
 public final class IdleConnections extends IdleStateHandler {
 
-    /** Longer than usual clients keep a connection for its next request, so that they close it, and never send into one that closes. */
+    /**
+     * Longer than the keep-alive timeout of common clients, so that the client closes first and never writes to a
+     * closing connection.
+     */
     public static final Duration USUAL = Duration.ofMinutes(10);
 
     public IdleConnections(Duration longest) {
@@ -23,7 +26,7 @@ public final class IdleConnections extends IdleStateHandler {
     }
 
     @Override
-    @SuppressWarnings("FutureReturnValueIgnored") // nobody waits for the end
+    @SuppressWarnings("FutureReturnValueIgnored") // the close future is not needed
     protected void channelIdle(ChannelHandlerContext context, IdleStateEvent event) {
         if (!isAnswering(context)) {
             context.channel().close();

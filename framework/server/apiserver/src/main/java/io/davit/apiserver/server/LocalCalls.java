@@ -14,7 +14,7 @@ import org.springframework.http.server.reactive.HttpHandler;
 import reactor.core.Disposable;
 
 /**
- * The way into the server for clients in its own process. It skips TLS and HTTP, and nothing else: authentication, audit, priority and fairness,
+ * The transport for in-process clients. It skips only TLS and HTTP: authentication, audit, priority and fairness,
  * authorization and admission apply as to any request.
  */
 public final class LocalCalls implements AutoCloseable {
@@ -24,23 +24,25 @@ public final class LocalCalls implements AutoCloseable {
     private final EventLoopGroup eventLoops;
     private volatile boolean closed;
 
-    /** @param forwarded whether requests for a path are passed on to another server, a node or a pod */
+    /**
+     * @param forwarded tests whether a path is proxied to another server, a node or a pod
+     */
     public LocalCalls(HttpHandler handler, Predicate<String> forwarded, EventLoopGroup eventLoops) {
         this.handler = handler;
         this.forwarded = forwarded;
         this.eventLoops = eventLoops;
     }
 
-    /** False for what the server passes on to others, which needs a connection. */
+    /** Returns false for proxied paths, which need a real connection. */
     public boolean serves(String path) {
         return !forwarded.test(path);
     }
 
     /**
-     * Does not block. Cancelling the result cancels the request.
+     * Sends a request without blocking. Cancelling the result cancels the request.
      *
-     * @param target the path and the query, encoded as in a URL
-     * @param headers taken over by the request
+     * @param target the URL-encoded path and query
+     * @param headers the headers, of which the request takes ownership
      */
     public CompletableFuture<LocalAnswer> send(String method, String target, HttpHeaders headers, byte[] body) {
         if (closed) {

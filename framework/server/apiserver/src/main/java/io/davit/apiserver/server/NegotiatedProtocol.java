@@ -12,8 +12,8 @@ import org.slf4j.LoggerFactory;
 import reactor.netty.NettyPipeline;
 
 /**
- * Completes the handlers of a connection when it is known whether it speaks HTTP/1.1 or HTTP/2, which the TLS handshake decides. What the
- * client has sent by then waits.
+ * Completes a connection's pipeline once the TLS handshake has negotiated HTTP/1.1 or HTTP/2. Data received before then
+ * is buffered.
  */
 public final class NegotiatedProtocol extends ChannelInboundHandlerAdapter {
 
@@ -34,9 +34,9 @@ public final class NegotiatedProtocol extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** A client that leaves in the middle of the handshake, or does not speak TLS, is no news. */
+    /** Does not log clients that abort the handshake or do not use TLS. */
     @Override
-    @SuppressWarnings("FutureReturnValueIgnored") // nobody waits for the end
+    @SuppressWarnings("FutureReturnValueIgnored") // the close future is not needed
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
         LOG.debug("a TLS handshake failed client={}", context.channel().remoteAddress(), cause);
         context.close();
@@ -57,11 +57,14 @@ public final class NegotiatedProtocol extends ChannelInboundHandlerAdapter {
         context.pipeline().remove(this);
     }
 
-    /** Clients may leave with a reset, as curl does. For HTTP/2 no other handler takes that, and Netty would log a warning. */
+    /**
+     * Handles connection resets, with which clients such as curl disconnect. No other HTTP/2 handler does, so Netty
+     * would log a warning.
+     */
     private static final class LostConnection extends ChannelInboundHandlerAdapter {
 
         @Override
-        @SuppressWarnings("FutureReturnValueIgnored") // nobody waits for the end
+        @SuppressWarnings("FutureReturnValueIgnored") // the close future is not needed
         public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
             if (cause instanceof IOException) {
                 LOG.debug("a connection was lost client={}", context.channel().remoteAddress(), cause);

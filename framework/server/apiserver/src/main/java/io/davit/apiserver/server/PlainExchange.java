@@ -18,7 +18,7 @@ import org.springframework.web.server.ServerWebExchange;
 import org.springframework.web.server.WebSession;
 import reactor.core.publisher.Mono;
 
-/** A request and its answer. Of what else an exchange may have, forms, sessions and languages, the API knows nothing. */
+/** A minimal exchange, without the form data, sessions and locales that the API does not use. */
 final class PlainExchange implements ServerWebExchange {
 
     private final ServerHttpRequest request;

@@ -9,8 +9,8 @@ import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.handler.codec.http2.Http2HeadersFrame;
 
 /**
- * Sets the request target aside before anything reads it: {@code java.net.URI} refuses targets that Kubernetes answers, such as a query
- * with a broken escape. It travels in a header that a client's own can never reach.
+ * Moves the raw request target to an internal header that clients cannot set. This is needed because {@code
+ * java.net.URI} rejects targets that Kubernetes serves, such as a query with an invalid escape.
  */
 @ChannelHandler.Sharable
 final class RequestTarget extends ChannelInboundHandlerAdapter {
@@ -21,7 +21,7 @@ final class RequestTarget extends ChannelInboundHandlerAdapter {
 
     private RequestTarget() {}
 
-    /** Puts it in front of whatever reads requests: the name of that handler differs between HTTP/1.1 and HTTP/2. */
+    /** Inserts this handler before the one that reads requests, whose name differs between HTTP/1.1 and HTTP/2. */
     static void addBefore(ChannelHandlerContext reader) {
         reader.pipeline().addBefore(reader.name(), NAME, HANDLER);
     }

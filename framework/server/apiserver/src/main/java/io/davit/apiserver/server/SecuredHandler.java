@@ -16,10 +16,10 @@ import org.springframework.web.server.WebHandler;
 import reactor.core.publisher.Mono;
 
 /**
- * Every request's way through the filters of the security chain to the one handler.
+ * Passes every request through the security filter chain to the handler.
  *
- * <p>The chain holds for all requests, so its filters are looked up once. Asking anew for each request which chain applies, as Spring
- * Security's proxy does, and observing, adapting and completing each exchange, as Spring's own adapter does, cost more than all that a GET needs.
+ * <p>One chain applies to all requests, so its filters are resolved once. Spring Security's per-request chain matching
+ * and Spring's exchange adapter would together cost more than serving a GET.
  */
 public final class SecuredHandler implements HttpHandler {
 

@@ -21,10 +21,10 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 
 /**
- * The TLS of the server: its certificate, and client certificates of its authority where a client has one.
+ * Builds the server's TLS context, with its serving certificate and optional client certificate authentication.
  *
- * <p>It is set up with the JDK's own classes and then wrapped: Netty's builder would try out BouncyCastle when that is on the class path, which costs
- * a start hundreds of classes.
+ * <p>The context is built with JDK classes and then wrapped. Netty's builder would probe for BouncyCastle, which loads
+ * hundreds of classes at startup.
  */
 public final class Tls {
 
@@ -37,7 +37,9 @@ public final class Tls {
 
     private Tls() {}
 
-    /** @param others the authorities of client certificates beside the keyring's, such as those of proxies */
+    /**
+     * @param others the client CAs in addition to the keyring's, such as those of proxies
+     */
     public static SslContext context(Keyring keyring, Supplier<Credential> serving, List<X509Certificate> others) {
         try {
             SSLContext tls = SSLContext.getInstance("TLS");

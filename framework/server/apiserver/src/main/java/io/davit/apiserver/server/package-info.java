@@ -1,4 +1,4 @@
-/** The HTTP server: TLS, Spring beans and the one chain that every request goes through. */
+/** The HTTP server: TLS, Netty handlers and the filter chain. */
 @NullMarked
 package io.davit.apiserver.server;
 

@@ -13,23 +13,25 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Refusals and successes as {@code Status} objects: the one place where an {@link ApiException} gets its outer form.
+ * Builds {@code Status} objects. This is the only place where an {@link ApiException} is converted to its wire format.
  *
- * @see <a href="https://github.com/kubernetes/community/blob/master/contributors/devel/sig-architecture/api-conventions.md#response-status-kind">API conventions, response status kind</a>
+ * @see <a
+ *     href="https://github.com/kubernetes/community/blob/master/contributors/devel/sig-architecture/api-conventions.md#response-status-kind">API
+ *     conventions, response status kind</a>
  */
 public final class Statuses {
 
-    /** The text of paths that nothing answers, sent as {@code text/plain; charset=utf-8}. */
+    /** The response body for unknown paths, sent as {@code text/plain; charset=utf-8}. */
     public static final String PAGE_NOT_FOUND = "404 page not found\n";
 
-    /** For what will be possible soon. */
+    /** The details of a transient error: retry after one second. */
     private static final Details LATER = Details.NONE.withRetryAfter(1);
 
     private Statuses() {}
 
-    /** A failure. {@code details} are left out only when there never were any ({@link Details#NONE}). */
+    /** Builds a failure Status. {@code details} is omitted only for {@link Details#NONE}. */
     @SuppressWarnings(
-            "ReferenceEquality") // NONE means that there are none; details that say nothing are something else
+            "ReferenceEquality") // compared by identity: NONE means absent, which differs from empty details
     public static ObjectNode of(ApiException refusal) {
         ObjectNode status = status("Failure");
         put((ObjectNode) status.path("metadata"), "continue", refusal.continueToken());
@@ -45,8 +47,8 @@ public final class Statuses {
     }
 
     /**
-     * Any failure: a refusal as it stands, a store that cannot be reached as what passes, everything else as an internal error that tells no more than
-     * its text.
+     * Converts any failure to an API error. An API error is unchanged, an unreachable store is a transient error, and
+     * anything else is an internal error that reveals only its message.
      */
     public static ApiException refusal(Throwable failure) {
         if (failure instanceof ApiException refusal) {
@@ -57,13 +59,13 @@ public final class Statuses {
             case UnavailableException passing ->
                 new ApiException(
                         passing.isOverloaded() ? Reason.TOO_MANY_REQUESTS : Reason.SERVICE_UNAVAILABLE, message, LATER);
-            // Without a time to try again: clients would then repeat by themselves what may have been done.
+            // No Retry-After: clients would automatically repeat a write that may have succeeded.
             case UnknownOutcomeException unknown when unknown.isTimeout() -> new ApiException(Reason.TIMEOUT, message);
             default -> ApiException.internal(message);
         };
     }
 
-    /** A success, such as a deletion's. */
+    /** Builds a success Status, as for a deletion. */
     public static ObjectNode success(@Nullable Details details) {
         ObjectNode status = status("Success");
         if (details != null) {
@@ -72,13 +74,13 @@ public final class Statuses {
         return status;
     }
 
-    /** A path below an API that no resource has. */
+    /** Returns the error for an API path that matches no resource. */
     public static ApiException noSuchPath() {
         return new ApiException(
                 Reason.NOT_FOUND, "the server could not find the requested resource", Details.of("", "", ""));
     }
 
-    /** A path that is there, but not for this method. */
+    /** Returns the error for a path that does not support the method. */
     public static ApiException noSuchMethod() {
         return new ApiException(
                 Reason.METHOD_NOT_ALLOWED,

@@ -1,4 +1,4 @@
-/** The {@code Status} documents that tell a client how a request ended. */
+/** The {@code Status} objects that report the outcome of a request. */
 @NullMarked
 package io.davit.apiserver.status;
 

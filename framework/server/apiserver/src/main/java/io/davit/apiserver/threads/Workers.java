@@ -7,20 +7,23 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Threads that compute what the event loop must not.
+ * Thread pools for CPU-bound work that must not run on the event loop.
  *
- * <p>They are few, so that many such requests don't hold many results in memory. They are threads of the system, which lets others have their turn
- * in between: a virtual thread that computes for a second holds up all that wait for its processor.
+ * <p>The pools are small, to bound the number of results in memory. They use platform threads, which are preempted: a
+ * virtual thread that computes for a second blocks all others on its carrier.
  */
 public final class Workers {
 
     private static final int THREADS = Math.max(4, Runtime.getRuntime().availableProcessors());
     private static final Duration IDLE = Duration.ofSeconds(10);
 
-    /** For what may take seconds: lists that are converted, caches that are filled, documents that are made. */
+    /** For tasks that may take seconds, such as converting lists, filling caches and building documents. */
     public static final Executor LONG = pool("long-");
 
-    /** For what takes milliseconds, and must not wait for the others: one large object, the beginning of a watch. */
+    /**
+     * For tasks that take milliseconds and must not queue behind long ones, such as encoding a large object or starting
+     * a watch.
+     */
     public static final Executor SHORT = pool("short-");
 
     private Workers() {}

@@ -1,4 +1,4 @@
-/** Threads for what the event loop must not do. */
+/** Thread pools for work that must not run on the event loop. */
 @NullMarked
 package io.davit.apiserver.threads;
 

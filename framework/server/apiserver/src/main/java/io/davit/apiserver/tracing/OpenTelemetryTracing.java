@@ -23,7 +23,7 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
 
-/** Tells a collector by OTLP. Loaded only where there is one. */
+/** Exports spans to an OTLP collector. Loaded only if tracing is enabled. */
 final class OpenTelemetryTracing implements Tracing {
 
     private static final int MILLION = 1_000_000;
@@ -74,7 +74,7 @@ final class OpenTelemetryTracing implements Tracing {
                         .startSpan());
     }
 
-    /** Without the names of objects, so that equal requests are counted together. */
+    /** Builds the span name without object names, so that similar requests are grouped. */
     private static String name(String method, RequestInfo info) {
         if (!info.resourceRequest()) {
             return method;
@@ -96,7 +96,7 @@ final class OpenTelemetryTracing implements Tracing {
                 : name.append('/').append(info.subresource()).toString();
     }
 
-    /** Anybody may bring a trace, but not everybody may have each of her requests told of. */
+    /** Any client may supply a trace context, but only trusted ones may force sampling. */
     private Context parent(HttpHeaders headers, boolean trusted) {
         Context sent = W3CTraceContextPropagator.getInstance().extract(Context.root(), headers, HEADERS);
         SpanContext parent = io.opentelemetry.api.trace.Span.fromContext(sent).getSpanContext();

@@ -4,10 +4,10 @@ import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** A request in a trace, or a part of one. */
+/** A trace span for a request or a part of one. */
 public abstract class Span {
 
-    /** It is in no trace. */
+    /** The no-op span. */
     public static final Span NONE = new Span() {
         @Override
         public Span call(String name) {
@@ -16,25 +16,25 @@ public abstract class Span {
 
         @Override
         public void handOn(BiConsumer<String, String> header) {
-            // the other server learns nothing
+            // nothing to propagate
         }
 
         @Override
         public void end(int code) {
-            // nobody is told
+            // nothing to export
         }
     };
 
-    /** Threads that one starts work on the same. */
+    /** Inherited by child threads. */
     private static final InheritableThreadLocal<@Nullable Span> CURRENT = new InheritableThreadLocal<>();
 
-    /** What this thread works on. */
+    /** Returns the current thread's span. */
     public static Span current() {
         Span current = CURRENT.get();
         return current == null ? NONE : current;
     }
 
-    /** Does the work as a part of this. */
+    /** Runs the work with this as the current span. */
     public final <T> T during(Supplier<T> work) {
         if (this == NONE) {
             return work.get();
@@ -47,12 +47,14 @@ public abstract class Span {
         }
     }
 
-    /** Another server is called. */
+    /** Starts a child span for a call to another server. */
     public abstract Span call(String name);
 
-    /** Tells another server of the trace, by headers. */
+    /** Propagates the trace context in headers. */
     public abstract void handOn(BiConsumer<String, String> header);
 
-    /** @param code of the HTTP answer; 0 when there was none */
+    /**
+     * @param code the HTTP status code; 0 if there was no response
+     */
     public abstract void end(int code);
 }

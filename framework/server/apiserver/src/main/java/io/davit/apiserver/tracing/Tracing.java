@@ -5,13 +5,14 @@ import io.davit.rbac.User;
 import org.springframework.http.HttpHeaders;
 
 /**
- * Makes requests parts of traces.
+ * Creates trace spans for requests.
  *
- * @see <a href="https://kubernetes.io/docs/concepts/cluster-administration/system-traces/">Traces For Kubernetes System Components</a>
+ * @see <a href="https://kubernetes.io/docs/concepts/cluster-administration/system-traces/">Traces For Kubernetes System
+ *     Components</a>
  */
 public interface Tracing extends AutoCloseable {
 
-    /** Nobody is told anything, and nothing of a library is loaded. */
+    /** The no-op implementation, which loads no tracing library. */
     Tracing NONE = new Tracing() {
         @Override
         public Span begin(String method, RequestInfo info, HttpHeaders headers, User user) {
@@ -20,7 +21,7 @@ public interface Tracing extends AutoCloseable {
 
         @Override
         public void close() {
-            // there is nothing to end
+            // nothing to close
         }
     };
 
@@ -29,13 +30,13 @@ public interface Tracing extends AutoCloseable {
     }
 
     /**
-     * A request begins. It continues the trace that its headers name.
+     * Starts the span of a request, continuing the trace in its headers.
      *
-     * @param user whose word on whether the trace is recorded counts if she is an administrator
+     * @param user the client, whose sampling decision is honored only for administrators
      */
     Span begin(String method, RequestInfo info, HttpHeaders headers, User user);
 
-    /** Tells what has not been told yet. */
+    /** Flushes pending spans. */
     @Override
     void close();
 }

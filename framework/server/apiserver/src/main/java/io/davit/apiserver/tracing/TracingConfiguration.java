@@ -6,9 +6,11 @@ import io.davit.model.configuration.Section;
 import io.davit.model.error.FieldErrors;
 
 /**
- * Reads whom to tell of requests from a file that kube-apiserver reads, too.
+ * Parses a TracingConfiguration file in kube-apiserver's format.
  *
- * @see <a href="https://kubernetes.io/docs/concepts/cluster-administration/system-traces/#enabling-tracing-in-the-kube-apiserver">Enabling tracing</a>
+ * @see <a
+ *     href="https://kubernetes.io/docs/concepts/cluster-administration/system-traces/#enabling-tracing-in-the-kube-apiserver">Enabling
+ *     tracing</a>
  */
 public final class TracingConfiguration {
 
@@ -17,7 +19,9 @@ public final class TracingConfiguration {
 
     private TracingConfiguration() {}
 
-    /** @throws ConfigurationException that tells of all mistakes at once */
+    /**
+     * @throws ConfigurationException listing all errors
+     */
     public static TracingSettings parse(String text) {
         FieldErrors errors = new FieldErrors();
         Section root = ConfigurationText.read(text, "TracingConfiguration", errors);

@@ -1,9 +1,9 @@
 package io.davit.apiserver.tracing;
 
 /**
- * Who is told of requests, and of how many.
+ * The trace collector and the sampling rate.
  *
- * @param endpoint host and port of a collector that speaks OTLP over gRPC
- * @param perMillion how many of a million requests are told of that belong to no trace yet
+ * @param endpoint the host and port of an OTLP gRPC collector
+ * @param perMillion the sampling rate per million, for requests that are not already part of a trace
  */
 public record TracingSettings(String endpoint, int perMillion) {}

@@ -1,4 +1,4 @@
-/** Tells a collector of traces what requests took, where that is wanted. */
+/** Optional request tracing with OpenTelemetry. */
 @NullMarked
 package io.davit.apiserver.tracing;
 

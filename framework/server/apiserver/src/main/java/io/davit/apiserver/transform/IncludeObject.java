@@ -4,13 +4,13 @@ import io.davit.apiserver.request.Query;
 import io.davit.model.error.ApiException;
 import io.davit.model.json.Json;
 
-/** What a Table's row carries beside its cells. */
+/** What a Table row includes in addition to its cells. */
 enum IncludeObject {
     NONE,
     METADATA,
     OBJECT;
 
-    /** Reads {@code includeObject}; metadata when it is absent or empty. */
+    /** Parses {@code includeObject}, which defaults to metadata. */
     static IncludeObject of(Query query) {
         String text = query.first("includeObject");
         return switch (text) {

@@ -17,9 +17,11 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Makes the documents of one answer, or of the events of one watch, from objects: the objects themselves, Tables or metadata.
+ * Transforms the objects of one response or watch into the requested representation: full objects, Tables or metadata.
  *
- * @see <a href="https://kubernetes.io/docs/reference/using-api/api-concepts/#alternate-representations-of-resources">Alternate representations</a>
+ * @see <a
+ *     href="https://kubernetes.io/docs/reference/using-api/api-concepts/#alternate-representations-of-resources">Alternate
+ *     representations</a>
  */
 public final class Transformer {
 
@@ -38,17 +40,17 @@ public final class Transformer {
     }
 
     /**
-     * For objects of one kind.
+     * Creates a transformer for one kind.
      *
-     * @param query {@code includeObject} counts, and is validated, for Tables
-     * @param printer asked for Tables only
+     * @param query the query, whose {@code includeObject} is validated and applied for Tables
+     * @param printer used only for Tables
      */
     public static Transformer of(Transform transform, Query query, String kind, TablePrinter printer, Clock clock) {
         IncludeObject include = transform instanceof Transform.Table ? IncludeObject.of(query) : IncludeObject.METADATA;
         return new Transformer(transform, include, kind, printer, clock);
     }
 
-    /** One object as a document. */
+    /** Transforms a single object. */
     public ObjectNode object(Viewed object) {
         return switch (transform) {
             case Transform.None none -> object.served();
@@ -60,7 +62,7 @@ public final class Transformer {
         };
     }
 
-    /** The JSON of a document with only metadata, up to where they begin; null for other documents. */
+    /** Returns the JSON of a metadata-only document up to its metadata, or null for other representations. */
     public @Nullable String beforeMetadata() {
         return transform instanceof Transform.Metadata metadata
                 ? "{\"kind\":\"PartialObjectMetadata\",\"apiVersion\":\"meta.k8s.io/%s\",\"metadata\":"
@@ -68,7 +70,7 @@ public final class Transformer {
                 : null;
     }
 
-    /** The object of a watch's event; a Table tells its columns only when it is the {@code first}. */
+    /** Transforms the object of a watch event. Only the {@code first} Table includes the column definitions. */
     public ObjectNode event(Viewed object, boolean first) {
         return transform instanceof Transform.Table table
                 ? table(table, metadataOf(object), List.of(object), first)
@@ -76,9 +78,9 @@ public final class Transformer {
     }
 
     /**
-     * A list as a document; only for Tables and metadata.
+     * Transforms a list. Only for Tables and metadata.
      *
-     * @param metadata the list's own: resourceVersion, continue, remainingItemCount
+     * @param metadata the list metadata: resourceVersion, continue and remainingItemCount
      */
     public ObjectNode list(ObjectNode metadata, List<Viewed> objects) {
         return switch (transform) {
@@ -93,29 +95,29 @@ public final class Transformer {
     }
 
     /**
-     * Whether a list may be put together from {@link #frame} and the {@link #element} of each object, without having all of them in memory. Rows with an order
-     * of their own, and a list without any, may not.
+     * Returns whether a list can be streamed as a {@link #frame} and one {@link #element} per object. Empty lists and
+     * Tables with sorted rows cannot.
      */
     public boolean goesByElement(List<?> objects) {
         return !objects.isEmpty() && printer.order() == null;
     }
 
-    /** Whether documents are the objects themselves. */
+    /** Returns whether objects are passed through unchanged. */
     public boolean changesNothing() {
         return transform instanceof Transform.None;
     }
 
-    /** Whether documents are Tables, whose cells depend on the time. */
+    /** Returns whether the output is Tables, whose cells depend on the current time. */
     public boolean makesTables() {
         return transform instanceof Transform.Table;
     }
 
-    /** Whether elements have nothing of an object but its cells and metadata. */
+    /** Returns whether elements contain only cells and metadata. */
     public boolean showsOnlyMetadata() {
         return !(transform instanceof Transform.None) && include != IncludeObject.OBJECT;
     }
 
-    /** A list without its elements, whose array is the last field. */
+    /** Returns a list without elements, whose array is the last field. */
     public ObjectNode frame(ObjectNode metadata) {
         if (transform instanceof Transform.MetadataList list) {
             ObjectNode document = typed("PartialObjectMetadataList", list.version());
@@ -126,7 +128,7 @@ public final class Transformer {
         return list(metadata, List.of());
     }
 
-    /** What a list has of one object: a row, or its metadata. */
+    /** Returns the list element for an object: a row or its metadata. */
     public ObjectNode element(Viewed object) {
         return switch (transform) {
             case Transform.None none -> object.served();
@@ -181,7 +183,7 @@ public final class Transformer {
         ObjectNode document = typed("PartialObjectMetadataList", version);
         document.set("metadata", metadata);
         if (objects.isEmpty()) {
-            // What upstream's encoder makes of a list that was never begun.
+            // Upstream encodes a nil slice as null.
             return document.putNull("items");
         }
         ArrayNode items = document.putArray("items");
@@ -196,7 +198,7 @@ public final class Transformer {
         return document;
     }
 
-    /** The metadata of a Table of one object: its version. */
+    /** Returns the metadata of a single-object Table, which holds the object's resourceVersion. */
     private static ObjectNode metadataOf(Viewed object) {
         ObjectNode metadata = Json.object();
         String version =

@@ -9,8 +9,8 @@ import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.databind.util.RawValue;
 
 /**
- * An object in the version it is served in, and in the one that cells are read from: the stored one, but for custom resources the
- * served one.
+ * An object in its served version and in the version that Table cells are read from: the storage version for built-in
+ * kinds, and the served version for custom resources.
  */
 public record Viewed(ObjectNode served, ObjectNode stored) {
 
@@ -22,8 +22,8 @@ public record Viewed(ObjectNode served, ObjectNode stored) {
     }
 
     /**
-     * The same for an answer in compact JSON that shows only cells and metadata. The metadata are then copied as text, and their managed fields, which no
-     * built-in kind has a column for, are not parsed.
+     * Creates an instance for a compact JSON response with only cells and metadata. The metadata is copied as raw text,
+     * and the managed fields, which no built-in column uses, are not parsed.
      */
     public static Viewed ofMetadata(ServedVersion served, CachedObject object, byte[] json) {
         if (!served.showsAsStored(object)) {

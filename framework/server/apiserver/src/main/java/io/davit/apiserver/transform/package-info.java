@@ -1,4 +1,4 @@
-/** Objects as something else: as the rows of a Table, or as their metadata alone. */
+/** Transforms objects into Table rows or partial object metadata. */
 @NullMarked
 package io.davit.apiserver.transform;
 

@@ -9,28 +9,30 @@ import io.davit.registry.resource.ServedVersion;
 import java.nio.charset.StandardCharsets;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The bytes of watch events in the form of one watch. JSON frames end with a newline. */
+/** Encodes the events of one watch as frames. JSON frames end with a newline. */
 public interface Frames {
 
     /** {@code type} is ADDED, MODIFIED or DELETED. */
     byte[] event(String type, CachedObject object);
 
-    /** A frame that many watchers may share: made once per event and type. */
+    /** Returns a frame that watchers may share, encoded once per event and type. */
     default byte[] event(String type, CachedObject object, CacheEvent from) {
         return event(type, object);
     }
 
-    /** @param initialEventsEnd whether it ends the initial events */
+    /**
+     * @param initialEventsEnd whether the bookmark marks the end of the initial events
+     */
     byte[] bookmark(long revision, boolean initialEventsEnd);
 
     byte[] error(ApiException refusal);
 
-    /** Objects as they are stored or converted, as JSON. */
+    /** Returns an encoder for untransformed JSON objects. */
     static Frames json(ServedVersion served) {
         return new JsonFrames(served);
     }
 
-    /** An object that has nothing but a version. */
+    /** Returns the object of a bookmark event, which carries the resourceVersion. */
     static ObjectNode bookmarkObject(ServedVersion served, long revision, boolean initialEventsEnd) {
         ObjectNode object = Json.object()
                 .put("kind", served.definition().kind().kind())

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Events that are not made of stored bytes: their objects are Tables or metadata, or they are in protobuf. The frames of one watch: only
- * the first Table tells its columns. Errors stay as they are.
+ * Encodes the events of one watch as Tables, metadata or protobuf. Only the first Table includes the column
+ * definitions. Errors are not transformed.
  */
 public final class TransformedFrames implements Frames {
 
@@ -66,7 +66,7 @@ public final class TransformedFrames implements Frames {
             Encoding encoding,
             @Nullable String beforeMetadata) {}
 
-    /** A garbage collector watches the metadata of every object, so these are copied and not parsed. */
+    /** Copies the metadata without parsing it, because the garbage collector watches the metadata of every object. */
     private byte[] metadataLine(String type, byte[] stored) {
         ByteArrayOutputStream line = new ByteArrayOutputStream(stored.length + FRAME);
         line.writeBytes(

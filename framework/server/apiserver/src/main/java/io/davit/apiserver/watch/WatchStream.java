@@ -38,12 +38,13 @@ import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
 /**
- * One watch as a stream of frames, sent only as fast as its reader takes them. A reader that falls behind by more than the log keeps is
- * disconnected, to resume from the last version it has seen: writers never wait for readers. Nothing is done by the thread that asks for more.
- * A few small changes are sent by the event loop of the connection, which saves two hand-overs between threads; all other frames are made by threads
- * of their own.
+ * Streams the frames of one watch with backpressure. Writers never wait for readers: a reader that falls behind the
+ * change log is disconnected, and resumes from its last resourceVersion. No work runs on the thread that requests more.
+ * A few small changes are sent from the connection's event loop, which saves two thread handoffs; all other frames are
+ * encoded on separate threads.
  *
- * @see <a href="https://kubernetes.io/docs/reference/using-api/api-concepts/#efficient-detection-of-changes">Efficient detection of changes</a>
+ * @see <a href="https://kubernetes.io/docs/reference/using-api/api-concepts/#efficient-detection-of-changes">Efficient
+ *     detection of changes</a>
  */
 public final class WatchStream {
 
@@ -51,13 +52,13 @@ public final class WatchStream {
     private static final Duration PATIENCE = Duration.ofSeconds(3);
     private static final int BATCH = 64 * 1024;
 
-    /** How much of the log an event loop may turn into frames at a time. */
+    /** The maximum number of log bytes that an event loop encodes at a time. */
     private static final int LITTLE = 32 * 1024;
 
-    /** Where frames are made that somebody else may have to convert: nobody waits for those but their own readers. */
+    /** Encodes frames that may block on a conversion webhook, so that only their own readers are delayed. */
     private static final Executor WAITERS = Executors.newVirtualThreadPerTaskExecutor();
 
-    /** Threads that make and hand over the frames that no event loop does. */
+    /** Encodes and sends the frames that are not handled on an event loop. */
     private static final Executor SENDERS = Executors.newFixedThreadPool(
             Runtime.getRuntime().availableProcessors(),
             Thread.ofPlatform().name("watch-", 0).daemon().factory());
@@ -74,16 +75,18 @@ public final class WatchStream {
     private volatile ObjectCache.@Nullable Snapshot present;
 
     /**
-     * Where a watch begins.
+     * The starting point of a watch.
      *
-     * @param initial whether the present objects come first, as ADDED
-     * @param after without them: the version already known
-     * @param notBefore with them: a version that the present state must have reached
-     * @param endMark whether a bookmark says where they end
+     * @param initial whether existing objects are sent first, as ADDED events
+     * @param after without initial events, the revision that the client already has
+     * @param notBefore with initial events, the minimum revision of the initial state
+     * @param endMark whether a bookmark marks the end of the initial events
      */
     public record Start(boolean initial, long after, long notBefore, boolean endMark) {}
 
-    /** @param under the prefix of the keys to watch; {@code selection} is asked about each of their states */
+    /**
+     * @param under the key prefix to watch; {@code selection} filters each object state under it
+     */
     public WatchStream(
             ServedVersion served,
             String under,
@@ -103,15 +106,15 @@ public final class WatchStream {
         this.sent = Metrics.WATCH_EVENTS.with(resource.group(), resource.version(), resource.resource());
     }
 
-    /** Tells when all is sent that was there before: from then on the watch only waits for changes. */
+    /** Registers a listener that runs once the initial events are sent. */
     public WatchStream whenBegun(Runnable listener) {
         whenBegun = listener;
         return this;
     }
 
     /**
-     * Fixes the state that the watch begins with. Answer only then: what a client changes once its watch is answered has to come as a change. A failure is left
-     * for the stream to tell.
+     * Captures the initial state. The response must not start earlier, because any change that the client makes after
+     * that must arrive as an event. Failures are reported through the stream.
      */
     public Mono<Void> prepare() {
         if (!start.initial()) {
@@ -132,21 +135,21 @@ public final class WatchStream {
         return served.stored().isCached() ? Workers.SHORT : Workers.LONG;
     }
 
-    /** Frame by frame. */
+    /** Emits one frame at a time. */
     public Flux<byte[]> frames() {
         return Flux.from(subscriber -> new Running(subscriber, 1, null).begin());
     }
 
     /**
-     * As many frames together as are ready, up to some size.
+     * Emits all available frames in batches of bounded size.
      *
-     * @param eventLoop that of the reader's connection; null when there is none
+     * @param eventLoop the event loop of the reader's connection, or null
      */
     public Flux<byte[]> batches(@Nullable ScheduledExecutorService eventLoop) {
         return Flux.from(subscriber -> new Running(subscriber, BATCH, eventLoop).begin());
     }
 
-    /** The stream while it runs. Signals are serialised by the work-in-progress counter. */
+    /** The active subscription. Signals are serialized by the work-in-progress counter. */
     private final class Running implements Subscription {
 
         private final Subscriber<? super byte[]> subscriber;
@@ -154,7 +157,7 @@ public final class WatchStream {
         private final @Nullable ScheduledExecutorService eventLoop;
         private final Runnable sendLittle = this::sendLittle;
         private final AtomicLong requested = new AtomicLong();
-        /** At work from the beginning: changes and requests that come while the stream opens are seen when it is open. */
+        /** Starts at 1, so that changes and demand that arrive while the stream opens are handled afterwards. */
         private final AtomicInteger working = new AtomicInteger(1);
 
         private Iterator<CachedObject> initial = Collections.emptyIterator();
@@ -162,7 +165,7 @@ public final class WatchStream {
         private byte @Nullable [] error;
         private final Disposable.Composite timers = reactor.core.Disposables.composite();
         private volatile @Nullable Watcher watcher;
-        /** Until all is sent that comes before changes. */
+        /** True until the initial events are sent. */
         private volatile boolean beginning = true;
 
         private volatile boolean cancelled;
@@ -172,7 +175,7 @@ public final class WatchStream {
 
         private final SendRate rate = new SendRate(System.nanoTime());
 
-        /** Whether the last batch was full: waiting would then only slow the stream down. */
+        /** Whether the last batch was full, in which case a delay would only slow the stream down. */
         private boolean backlog;
 
         Running(Subscriber<? super byte[]> subscriber, int batch, @Nullable ScheduledExecutorService eventLoop) {
@@ -219,7 +222,7 @@ public final class WatchStream {
                             : new ObjectCache.Start(listed, cache.watch(listed.revision(), this::wake));
                     watcher = begun.watcher();
                     if (served.waits()) {
-                        // converted together, and remembered
+                        // converts the objects in one batch and caches the results
                         served.bytes(begun.state().objects());
                     }
                     initial = begun.state().objects().iterator();
@@ -245,7 +248,7 @@ public final class WatchStream {
             }
         }
 
-        /** An error event is the last of a stream. */
+        /** Ends the stream with an error event. */
         private void fail(ApiException refusal) {
             error = frames.error(refusal);
             last = true;
@@ -277,7 +280,7 @@ public final class WatchStream {
             end();
         }
 
-        /** Called by whoever writes or has taken something, who must not be held up: the sending is left to another thread. */
+        /** Schedules sending on another thread, because the calling writer or reader must not be delayed. */
         private void wake() {
             if (working.getAndIncrement() == 0) {
                 dispatch();
@@ -381,7 +384,7 @@ public final class WatchStream {
             return all.array();
         }
 
-        /** A change that cannot be shown ends the stream with the reason. */
+        /** Returns the next frame. A change that cannot be encoded ends the stream with an error. */
         private byte @Nullable [] nextFrame() {
             try {
                 byte[] frame = readFrame();
@@ -423,7 +426,10 @@ public final class WatchStream {
             return null;
         }
 
-        /** What comes before all changes: the present objects one by one, the mark at their end, or why there is nothing to watch. */
+        /**
+         * Returns the next initial frame: an existing object, the closing bookmark, or the error that prevents the
+         * watch.
+         */
         private byte @Nullable [] firstFrame() {
             if (initial.hasNext()) {
                 return frames.event("ADDED", initial.next());
@@ -438,7 +444,7 @@ public final class WatchStream {
             return next;
         }
 
-        /** What the change means to this watch: an object may enter or leave its selection. */
+        /** Encodes a change for this watch, taking into account that an object may enter or leave the selection. */
         private byte @Nullable [] frame(CacheEvent event) {
             CachedObject now = event.object();
             CachedObject before = event.previous();
@@ -451,7 +457,9 @@ public final class WatchStream {
             return gone == null ? null : frames.event("DELETED", gone, event);
         }
 
-        /** Lets go of everything: a stream that its client has yet to finish reading must not hold the changes since. */
+        /**
+         * Releases all references, so that a stream that its client is still draining does not retain later changes.
+         */
         private void end() {
             timers.dispose();
             Watcher open = watcher;

@@ -1,4 +1,4 @@
-/** Changes as a stream, over HTTP and over WebSocket. */
+/** Watch streams over HTTP and WebSocket. */
 @NullMarked
 package io.davit.apiserver.watch;
 

@@ -11,7 +11,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Asks another server, and waits for the whole answer for a bounded time. */
+/** Sends an HTTP request with a deadline for the entire response. */
 public final class BoundedCall {
 
     private static final int MOST = 1 << 20;
@@ -19,9 +19,9 @@ public final class BoundedCall {
     private BoundedCall() {}
 
     /**
-     * The body of an answer, a mebibyte at most.
+     * Returns the response body, which is limited to 1 MiB.
      *
-     * @throws IOException when there is none in time, or its code is neither 200 nor 201; the message says what was asked
+     * @throws IOException on timeout, or if the status is not 200 or 201; the message identifies the request
      */
     public static byte[] send(HttpClient client, HttpRequest request, Duration patience) throws IOException {
         CompletableFuture<HttpResponse<byte[]>> sent =

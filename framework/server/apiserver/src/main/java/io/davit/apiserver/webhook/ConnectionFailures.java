@@ -7,7 +7,7 @@ import java.security.cert.CertificateException;
 import java.util.concurrent.TimeoutException;
 import org.apache.hc.core5.http.NoHttpResponseException;
 
-/** Why another server could not be reached, in the words of Go's clients. */
+/** Describes connection failures with the messages of Go's HTTP client. */
 public final class ConnectionFailures {
 
     private ConnectionFailures() {}
@@ -32,7 +32,7 @@ public final class ConnectionFailures {
                     return "tls: failed to verify certificate: x509: " + untrusted(e);
                 }
                 default -> {
-                    // what it was caused by may tell more
+                    // the cause may be more specific
                 }
             }
         }

@@ -4,10 +4,13 @@ import reactor.netty.http.client.HttpClient;
 import reactor.netty.resources.ConnectionProvider;
 import reactor.netty.resources.LoopResources;
 
-/** Makes the clients with which the server calls others. */
+/** Creates the server's outbound HTTP clients. */
 public final class HttpClients {
 
-    /** Not Reactor Netty's global loops: any Spring application in this JVM ends those when it stops. The threads start with the first call. */
+    /**
+     * Dedicated event loops, because any Spring application in the JVM disposes of Reactor Netty's global ones on
+     * shutdown. The threads start on first use.
+     */
     private static final LoopResources LOOPS =
             LoopResources.create("davit-client", Runtime.getRuntime().availableProcessors(), true);
 

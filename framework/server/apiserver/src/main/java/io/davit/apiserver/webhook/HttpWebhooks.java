@@ -26,8 +26,8 @@ import org.slf4j.LoggerFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Calls webhooks over HTTPS. Connections are kept and used again; a webhook is trusted for nothing but its certificate, which must be of
- * the authority in its {@code caBundle}, or of one the machine trusts where there is none.
+ * Calls webhooks over pooled HTTPS connections. A webhook's certificate must be signed by a CA in its {@code caBundle}
+ * or, if that is empty, in the system trust store.
  */
 public final class HttpWebhooks implements Webhooks, AutoCloseable {
 
@@ -41,7 +41,7 @@ public final class HttpWebhooks implements Webhooks, AutoCloseable {
     private final KeptConnections connections = new KeptConnections();
     private final Map<String, WebhookUsers> users;
 
-    /** Of what was called last. */
+    /** The most recently used TLS contexts. */
     private final Map<Identities, SSLContext> contexts = new LinkedHashMap<>(16, 0.75f, true) {
         @Override
         protected boolean removeEldestEntry(Map.Entry<Identities, SSLContext> eldest) {
@@ -49,10 +49,12 @@ public final class HttpWebhooks implements Webhooks, AutoCloseable {
         }
     };
 
-    /** Whom a call trusts, and who makes it. */
+    /** The trusted CAs and client credentials of a call. */
     private record Identities(String caBundle, WebhookUsers.User user) {}
 
-    /** @param users who the server is to webhooks, by the name of the admission plugin that calls them */
+    /**
+     * @param users the server's client credentials for webhooks, by admission plugin name
+     */
     public HttpWebhooks(Map<String, WebhookUsers> users) {
         this.users = Map.copyOf(users);
     }
@@ -123,7 +125,7 @@ public final class HttpWebhooks implements Webhooks, AutoCloseable {
         return request;
     }
 
-    /** In whole seconds: less than one would be none at all. */
+    /** Formats the timeout in whole seconds, at least one, because zero would mean no timeout. */
     private static String limit(Duration timeout) {
         return "?timeout=" + Math.max(1, timeout.plusMillis(999).toSeconds()) + "s";
     }
@@ -135,7 +137,7 @@ public final class HttpWebhooks implements Webhooks, AutoCloseable {
         }
     }
 
-    /** What a webhook's URL is made of; of a service, the name stands for the host. */
+    /** The parts of a webhook's URL. For a Service, the host is its DNS name. */
     private record Place(String host, int port, String path, String authority) {
 
         static Place of(WebhookEndpoint endpoint) {

@@ -20,10 +20,13 @@ import org.apache.hc.core5.http.impl.io.HttpRequestExecutor;
 import org.apache.hc.core5.http.protocol.HttpCoreContext;
 import org.apache.hc.core5.io.Closer;
 
-/** One connection for HTTP/1.1 over TLS, opened by its first request. It has no time limits: another thread ends any wait by closing it. */
+/**
+ * An HTTP/1.1 connection over TLS, opened by its first request. It has no timeouts: another thread aborts a blocked
+ * call by closing it.
+ */
 final class HttpsConnection implements AutoCloseable {
 
-    /** A request that fits into one TLS record leaves as one, and the server wakes up once. */
+    /** A request that fits in one TLS record is sent as one, so that the server wakes only once. */
     private static final int RECORD = 16 * 1024;
 
     private static final Http1Config HTTP = Http1Config.custom()
@@ -36,9 +39,9 @@ final class HttpsConnection implements AutoCloseable {
     private static final HttpRequestExecutor EXCHANGES = new HttpRequestExecutor();
 
     /**
-     * Where a connection leads.
+     * The destination of a connection.
      *
-     * @param host the name or address that the server's certificate must be for
+     * @param host the name or address that the server's certificate must match
      */
     record Route(InetSocketAddress address, String host, SSLContext tls) {}
 
@@ -75,12 +78,12 @@ final class HttpsConnection implements AutoCloseable {
         }
     }
 
-    /** Whether the server has begun to answer the last request. */
+    /** Returns whether the server has started responding to the last request. */
     boolean hasAnswered() {
         return answered;
     }
 
-    /** Whether the server takes another request after its last answer. */
+    /** Returns whether the connection can be reused after the last response. */
     boolean isReusable() {
         return reusable;
     }
@@ -96,7 +99,10 @@ final class HttpsConnection implements AutoCloseable {
         http.bind(secured, socket);
     }
 
-    /** In a thread of its own: a lookup cannot be ended, and would keep a processor from all virtual threads. */
+    /**
+     * Resolves the host on a separate thread, because a DNS lookup cannot be interrupted and would pin a carrier
+     * thread.
+     */
     private InetSocketAddress resolve() throws IOException {
         InetSocketAddress address = route.address();
         if (!address.isUnresolved()) {
@@ -115,7 +121,7 @@ final class HttpsConnection implements AutoCloseable {
         }
     }
 
-    /** Never waits, since it closes what is below TLS. */
+    /** Closes the underlying socket, and so never blocks on TLS. */
     @Override
     public void close() {
         resolved.cancel(false);

@@ -16,8 +16,8 @@ import org.apache.hc.core5.http.ClassicHttpRequest;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends requests over connections that are used again. The calling thread writes and reads: an event loop would have to be woken for each request, and
- * then wake the caller.
+ * Sends requests over pooled connections. The calling thread does the I/O, which avoids waking an event loop and then
+ * the caller for each request.
  */
 final class KeptConnections implements AutoCloseable {
 
@@ -25,18 +25,18 @@ final class KeptConnections implements AutoCloseable {
 
     private record Idle(HttpsConnection connection, Timeout expiry) {}
 
-    /** Setting a deadline here wakes no thread. Its own starts with the first call. */
+    /** Scheduling a deadline on this timer wakes no thread. The timer's thread starts on first use. */
     private final HashedWheelTimer timer = new HashedWheelTimer(new DefaultThreadFactory("webhook-deadlines", true));
 
-    /** The last one that was used comes first, so that those of a burst expire. */
+    /** Ordered most recently used first, so that the extra connections of a burst expire. */
     private final Map<HttpsConnection.Route, Deque<Idle>> idle = new HashMap<>();
 
     private boolean closed;
 
     /**
-     * The request may be sent twice: the server may have closed a kept connection, and only using it shows that.
+     * Sends a request. It may be sent twice, because a pooled connection that the server has closed only fails on use.
      *
-     * @throws TimeoutException if the whole answer is not there in time
+     * @throws TimeoutException if the complete response does not arrive in time
      */
     WebhookAnswer send(HttpsConnection.Route route, ClassicHttpRequest request, Duration timeout)
             throws IOException, TimeoutException {
@@ -112,7 +112,7 @@ final class KeptConnections implements AutoCloseable {
         });
     }
 
-    /** Closes all connections, also those that wait for an answer. */
+    /** Closes all connections, including those that are in use. */
     @Override
     public void close() {
         synchronized (this) {
@@ -123,7 +123,7 @@ final class KeptConnections implements AutoCloseable {
         }
     }
 
-    /** What the timer does to a connection. */
+    /** A timer task that closes a connection. */
     private interface Closing extends TimerTask {
         @Override
         void run(Timeout timeout);

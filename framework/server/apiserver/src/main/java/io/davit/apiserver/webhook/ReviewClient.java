@@ -11,19 +11,21 @@ import java.time.Duration;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Asks one other server that answers reviews: whose a token is, who may do what, which images may run. */
+/** The client of a webhook that serves token, access or image reviews. */
 public final class ReviewClient implements AutoCloseable {
 
     private static final Duration CONNECTING = Duration.ofSeconds(10);
 
-    /** A connection that was kept may have ended meanwhile. */
+    /** A pooled connection may have been closed by the peer. */
     private static final int ATTEMPTS = 2;
 
     private final WebhookTarget target;
     private final Duration patience;
     private final HttpClient client;
 
-    /** @param patience how long it waits for an answer */
+    /**
+     * @param patience the default timeout
+     */
     public ReviewClient(WebhookTarget target, Duration patience) {
         this.target = target;
         this.patience = patience;
@@ -33,16 +35,16 @@ public final class ReviewClient implements AutoCloseable {
                 .build();
     }
 
-    /** The {@code status} of the answer, as {@link #status(ObjectNode, Duration)}. */
+    /** Like {@link #status(ObjectNode, Duration)}, with the default timeout. */
     public JsonNode status(ObjectNode review) {
         return status(review, patience);
     }
 
     /**
-     * The {@code status} of the answer.
+     * Sends a review and returns the {@code status} of the response.
      *
-     * @param most how long it waits for this one
-     * @throws UncheckedIOException when there is none in time, or none that can be read; the message names the server
+     * @param most the timeout of this call
+     * @throws UncheckedIOException on timeout or an invalid response; the message names the server
      */
     public JsonNode status(ObjectNode review, Duration most) {
         HttpRequest.Builder request = HttpRequest.newBuilder(target.server())

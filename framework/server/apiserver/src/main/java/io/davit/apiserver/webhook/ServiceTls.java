@@ -14,25 +14,27 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import reactor.netty.http.client.HttpClient;
 
-/** TLS with servers that are known by the name of a service, wherever the connection goes. */
+/** Configures TLS to verify a server by its Service name, regardless of the address that is dialed. */
 public final class ServiceTls {
 
     private ServiceTls() {}
 
-    /** @param host the name or address that the server's certificate must be for */
+    /**
+     * @param host the name or address that the server's certificate must match
+     */
     public static HttpClient secure(HttpClient client, SSLContext trust, String host) {
         SslContext tls = context(trust);
         return client.secure(spec -> spec.sslContext(tls).handlerConfigurator(handler -> identify(handler, host)));
     }
 
-    /** For a single connection. */
+    /** Creates the TLS handler for one connection. */
     public static SslHandler handler(SslContext tls, ByteBufAllocator allocator, String host) {
         SslHandler handler = tls.newHandler(allocator);
         identify(handler, host);
         return handler;
     }
 
-    /** The client's side, for HTTP/1.1. */
+    /** Creates a client context for HTTP/1.1. */
     public static SslContext context(SSLContext trust) {
         return new JdkSslContext(
                 trust,
@@ -49,7 +51,7 @@ public final class ServiceTls {
         handler.engine().setSSLParameters(identifying(handler.engine().getSSLParameters(), host));
     }
 
-    /** Has the parameters ask for this host, and for a certificate that names it. */
+    /** Enables SNI and host name verification for the host. */
     static SSLParameters identifying(SSLParameters parameters, String host) {
         parameters.setEndpointIdentificationAlgorithm("HTTPS");
         if (!NetUtil.isValidIpV4Address(host) && !NetUtil.isValidIpV6Address(host)) {

@@ -12,16 +12,16 @@ import java.util.List;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
-/** Who is trusted to be a webhook. */
+/** Builds the TLS contexts for webhook calls. */
 final class Trust {
 
     private Trust() {}
 
     /**
-     * A client's side of TLS.
+     * Creates a client context.
      *
-     * @param caBundle base64 of PEM certificates that alone are trusted; empty for what the machine trusts
-     * @param user whose certificate to show; null for nobody's
+     * @param caBundle the only trusted CAs, as base64-encoded PEM; empty for the system trust store
+     * @param user the client certificate; null for none
      */
     static SSLContext context(String caBundle, @Nullable Credential user) {
         try {

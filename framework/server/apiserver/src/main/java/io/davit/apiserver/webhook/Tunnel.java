@@ -28,11 +28,13 @@ import reactor.core.publisher.MonoSink;
 import reactor.netty.NettyPipeline;
 
 /**
- * Two connections that have become one: what a client sends goes on to a node or an extension API server, and back, unread. So WebSockets and SPDY pass alike.
+ * Relays an upgraded connection between a client and a node or extension API server. The bytes are not interpreted, so
+ * both WebSocket and SPDY work.
  *
- * <p>Both connections are served by the same event loop, and each is read only as fast as the other takes it. When one ends, so does the other.
+ * <p>Both connections share an event loop, and each is read only as fast as the other can be written. Closing one
+ * closes the other.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // what fails ends a connection, which is told
+@SuppressWarnings("FutureReturnValueIgnored") // a failed operation closes a connection, which is reported
 public final class Tunnel extends ChannelInboundHandlerAdapter {
 
     private static final int LONGEST_REFUSAL = 64 * 1024;
@@ -48,10 +50,12 @@ public final class Tunnel extends ChannelInboundHandlerAdapter {
         this.refused = refused;
     }
 
-    /** What the other server has answered instead of changing the protocol. */
+    /** The backend's response if it does not switch protocols. */
     public record Refusal(int code, String text) {}
 
-    /** @param tls makes the client's side of a connection */
+    /**
+     * @param tls creates the client-side TLS handler
+     */
     public static Mono<Refusal> open(
             InetSocketAddress node, Function<ByteBufAllocator, SslHandler> tls, HttpRequest request, Channel client) {
         return Mono.create(refused -> {
@@ -127,7 +131,7 @@ public final class Tunnel extends ChannelInboundHandlerAdapter {
         Relay toNode = new Relay();
         toClient.other = toNode;
         toNode.other = toClient;
-        // nearer to the socket than the handlers of HTTP, which see nothing any more
+        // ahead of the HTTP handlers, which receive no more data
         client.pipeline().addAfter(NettyPipeline.SslHandler, "davit.tunnel", toNode);
         toNode.write(head(answer));
         toNode.flush();
@@ -148,7 +152,7 @@ public final class Tunnel extends ChannelInboundHandlerAdapter {
         return Unpooled.copiedBuffer(head.append("\r\n"), StandardCharsets.ISO_8859_1);
     }
 
-    /** One end: what it reads, the other one writes. */
+    /** Writes everything that one connection reads to the other. */
     private static final class Relay extends ChannelInboundHandlerAdapter {
 
         private @Nullable ChannelHandlerContext context;

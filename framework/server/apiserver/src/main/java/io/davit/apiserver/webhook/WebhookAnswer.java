@@ -12,7 +12,7 @@ import org.apache.hc.core5.http.HttpEntity;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
-/** A webhook's answer as it came. */
+/** A webhook's raw HTTP response. */
 record WebhookAnswer(int code, String contentType, byte[] body) {
 
     private static final int LARGEST = 64 << 20;
@@ -45,9 +45,9 @@ record WebhookAnswer(int code, String contentType, byte[] body) {
         }
     }
 
-    /** As upstream's client tells of codes: a Status speaks for itself. */
+    /** Describes an error response as client-go does, using the message of a Status body if there is one. */
     private String refusal() {
-        // only what says it is text is shown
+        // only text bodies are included
         String text = contentType.startsWith("text/") ? new String(body, StandardCharsets.UTF_8).strip() : "";
         String told = status();
         if (told != null) {

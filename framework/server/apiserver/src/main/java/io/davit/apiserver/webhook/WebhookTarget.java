@@ -4,13 +4,13 @@ import java.net.URI;
 import javax.net.ssl.SSLContext;
 
 /**
- * Another server that is asked or told something, as a kubeconfig names it.
+ * A webhook's URL and credentials, as read from a kubeconfig.
  *
  * @param token for the {@code Authorization} header; empty for none
  */
 public record WebhookTarget(URI server, SSLContext tls, String token) {
 
-    /** Never shows the token. */
+    /** Omits the token. */
     @Override
     public String toString() {
         return "WebhookTarget[" + server + "]";

@@ -7,11 +7,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who the server is to webhooks, by the names of their servers: {@code name.namespace.svc}, {@code *.example.com}, {@code *} for all others. A name may
- * end with a port, such as {@code :8443}; without one it is for port 443.
+ * The server's client credentials for webhooks, by host pattern: {@code name.namespace.svc}, {@code *.example.com}, or
+ * {@code *} as the fallback. A pattern may end with a port such as {@code :8443}; the default is 443.
  *
- * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/extensible-admission-controllers/#authenticate-apiservers">Authenticate API
- *     servers</a>
+ * @see <a
+ *     href="https://kubernetes.io/docs/reference/access-authn-authz/extensible-admission-controllers/#authenticate-apiservers">Authenticate
+ *     API servers</a>
  */
 public record WebhookUsers(Map<String, User> users) {
 
@@ -20,16 +21,16 @@ public record WebhookUsers(Map<String, User> users) {
     private static final int HTTPS = 443;
 
     /**
-     * What is shown.
+     * The credentials for one pattern.
      *
      * @param certificate null for none
-     * @param authorization the header; empty for none
+     * @param authorization the {@code Authorization} header; empty for none
      */
     public record User(@Nullable Credential certificate, String authorization) {
 
         static final User NOBODY = new User(null, "");
 
-        /** Never shows what it holds. */
+        /** Omits the credentials. */
         @Override
         public String toString() {
             return "User";
@@ -40,7 +41,7 @@ public record WebhookUsers(Map<String, User> users) {
         users = Map.copyOf(users);
     }
 
-    /** The user for a server: the name that says most of it counts. */
+    /** Returns the credentials of the most specific matching pattern. */
     User of(String host, int port) {
         List<String> names = new ArrayList<>(names(host + ":" + port));
         if (port == HTTPS) {

@@ -1,4 +1,4 @@
-/** Calls other servers over HTTPS. */
+/** Outbound HTTPS calls to webhooks and other servers. */
 @NullMarked
 package io.davit.apiserver.webhook;
 

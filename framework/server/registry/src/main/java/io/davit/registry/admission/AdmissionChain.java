@@ -5,10 +5,13 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.BiConsumer;
 
-/** All plugins, in their order, and the time that they take. Those that are off by default do nothing until they are {@linkplain #enable enabled}. */
+/**
+ * Runs the admission plugins in order and records their latency. Plugins that are disabled by default do nothing until
+ * they are {@linkplain #enable enabled}.
+ */
 public final class AdmissionChain {
 
-    /** Lets everything pass. */
+    /** Admits everything. */
     public static final AdmissionChain NONE = new AdmissionChain(List.of());
 
     private static final String ADMIT = "admit";
@@ -17,7 +20,7 @@ public final class AdmissionChain {
     private final List<AdmissionPlugin> all;
     private volatile Enabled enabled;
 
-    /** The plugins that are on, and which of them do something in each step. */
+    /** The enabled plugins, and those that take part in each phase. */
     private record Enabled(
             List<AdmissionPlugin> plugins, List<AdmissionPlugin> mutating, List<AdmissionPlugin> validating) {
 
@@ -40,12 +43,12 @@ public final class AdmissionChain {
                 Enabled.of(all.stream().filter(AdmissionPlugin::isOnByDefault).toList());
     }
 
-    /** Turns the plugin of this name on, for all requests that come. */
+    /** Enables a plugin for all later requests. */
     public void enable(String name) {
         turn(name, true);
     }
 
-    /** Turns the plugin of this name off. */
+    /** Disables a plugin. */
     public void disable(String name) {
         turn(name, false);
     }
@@ -65,7 +68,7 @@ public final class AdmissionChain {
                 .toList());
     }
 
-    /** Mutating admission; a plugin may ask for a second run. */
+    /** Runs mutating admission, a second time if a plugin requests reinvocation. */
     public void admit(Attributes attributes) {
         List<AdmissionPlugin> mutating = enabled.mutating;
         time(attributes, ADMIT, "", () -> {
@@ -89,7 +92,9 @@ public final class AdmissionChain {
         plugins.forEach(plugin -> time(attributes, step, plugin.name(), () -> call.accept(plugin, attributes)));
     }
 
-    /** @param plugin empty for the whole step */
+    /**
+     * @param plugin empty for the whole phase
+     */
     private static void time(Attributes attributes, String step, String plugin, Runnable work) {
         long began = System.nanoTime();
         String rejected = "true";

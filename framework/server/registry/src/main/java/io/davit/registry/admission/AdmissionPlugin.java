@@ -1,24 +1,27 @@
 package io.davit.registry.admission;
 
-/** One step of admission. It refuses by throwing an {@link io.davit.model.error.ApiException}. Plugins that do both jobs do the same check twice only where upstream does. */
+/**
+ * An admission plugin. It rejects a request by throwing an {@link io.davit.model.error.ApiException}. A plugin that
+ * both mutates and validates repeats a check only where upstream does.
+ */
 public interface AdmissionPlugin {
 
     /** Upstream's name, such as {@code NamespaceLifecycle}. */
     String name();
 
-    /** Whether it takes part without being enabled. */
+    /** Returns whether the plugin is enabled by default. */
     default boolean isOnByDefault() {
         return true;
     }
 
-    /** Whether an administrator may turn it on and off. */
+    /** Returns whether an administrator may enable and disable the plugin. */
     default boolean isOptional() {
         return true;
     }
 
-    /** May change the object or refuse it; called before validation. */
+    /** Mutates or rejects the object. Called before validation. */
     default void admit(Attributes attributes) {}
 
-    /** May refuse the object as it is to be stored; called after validation. */
+    /** Rejects the final object if necessary. Called after validation. */
     default void validate(Attributes attributes) {}
 }

@@ -13,20 +13,20 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A write under admission.
+ * The attributes of a write under admission, like {@code admission.Attributes} in k8s.io/apiserver.
  *
- * @param target what is written; its name is the object's, be it given or generated
- * @param name the name that the request knows: empty when it is generated, or when a collection is deleted
- * @param object the new object, which mutating plugins may change: in its working form, or a subresource's own kind such as a Scale;
- *     null for a deletion
- * @param old the object before; null for a creation
- * @param caller who writes
- * @param dryRun whether nothing will be stored
+ * @param target the target of the write, with the object's given or generated name
+ * @param name the name in the request; empty for a generated name or a deletecollection
+ * @param object the new object, which mutating plugins may change, in its working form or as a subresource's kind such
+ *     as Scale; null for a delete
+ * @param old the existing object; null for a create
+ * @param caller the requesting user
+ * @param dryRun whether the request is a dry run
  * @param options the request's options, such as {@code CreateOptions}, with their kind; empty when there are none
- * @param reinvocation what plugins remember of this request
- * @param warn takes texts for {@code Warning} headers
- * @param annotate takes keys and values for the request's audit event
- * @param deadline when the request must have been answered
+ * @param reinvocation the plugins' reinvocation state for this request
+ * @param warn receives warnings for the client
+ * @param annotate receives audit annotations
+ * @param deadline the request's deadline
  */
 public record Attributes(
         Operation operation,
@@ -42,7 +42,7 @@ public record Attributes(
         BiConsumer<String, String> annotate,
         Deadline deadline) {
 
-    /** Whether it is about this built-in resource itself, not a subresource. */
+    /** Returns whether the request targets the given built-in resource, and not a subresource of it. */
     public boolean isAbout(String group, String resource) {
         return target.subresource().isEmpty()
                 && target.groupResource().resource().equals(resource)
@@ -55,19 +55,22 @@ public record Attributes(
         return subresource == null ? target.served().definition().kind() : subresource.kind();
     }
 
-    /** Whether the object is of the resource's own kind, and so in its working form, and not a Scale, an Eviction or the like. */
+    /**
+     * Returns whether the object has the resource's own kind, and so is in its working form, rather than a kind such as
+     * Scale or Eviction.
+     */
     public boolean isOwnKind() {
         return kind().equals(target.served().definition().kind());
     }
 
-    /** The namespace of the request; a Namespace is in itself. */
+    /** Returns the request's namespace, which for a Namespace is its own name. */
     public String namespace() {
         boolean isNamespace = target.groupResource().group().isEmpty()
                 && target.groupResource().resource().equals("namespaces");
         return isNamespace ? name : target.namespace();
     }
 
-    /** The refusal of this request in admission's words. */
+    /** Returns a Forbidden error for this request. */
     public ApiException forbidden(String why) {
         return ApiException.forbidden(target.groupResource(), shownName(), why);
     }

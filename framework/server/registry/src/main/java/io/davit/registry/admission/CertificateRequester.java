@@ -5,10 +5,10 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A request for a certificate says who asks, whatever the asker wrote.
+ * Sets the requesting user in a CertificateSigningRequest, overriding what the client sent.
  *
- * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/certificate-signing-requests/">Certificate Signing
- *     Requests</a>
+ * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/certificate-signing-requests/">Certificate
+ *     Signing Requests</a>
  */
 public final class CertificateRequester implements AdmissionPlugin {
 

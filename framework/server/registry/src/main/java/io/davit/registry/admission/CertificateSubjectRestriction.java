@@ -4,9 +4,10 @@ import io.davit.builtin.certificates.CertificateSubject;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Nobody gets a client certificate of {@code system:masters} by asking for one.
+ * Rejects requests for client certificates in the {@code system:masters} group.
  *
- * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/admission-controllers/#certificatesubjectrestriction">CertificateSubjectRestriction</a>
+ * @see <a
+ *     href="https://kubernetes.io/docs/reference/access-authn-authz/admission-controllers/#certificatesubjectrestriction">CertificateSubjectRestriction</a>
  */
 public final class CertificateSubjectRestriction implements AdmissionPlugin {
 

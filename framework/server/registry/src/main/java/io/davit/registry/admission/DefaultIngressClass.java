@@ -5,9 +5,10 @@ import io.davit.model.meta.Meta;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * An Ingress that names no class gets the default one, where there is one.
+ * Assigns the default IngressClass, if there is one, to an Ingress without a class.
  *
- * @see <a href="https://kubernetes.io/docs/concepts/services-networking/ingress/#default-ingress-class">Default IngressClass</a>
+ * @see <a href="https://kubernetes.io/docs/concepts/services-networking/ingress/#default-ingress-class">Default
+ *     IngressClass</a>
  */
 public final class DefaultIngressClass implements AdmissionPlugin {
 

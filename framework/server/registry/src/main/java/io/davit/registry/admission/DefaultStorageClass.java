@@ -5,9 +5,10 @@ import io.davit.model.meta.Meta;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A claim that names no storage class gets the default one, where there is one.
+ * Assigns the default StorageClass, if there is one, to a PVC without a class.
  *
- * @see <a href="https://kubernetes.io/docs/concepts/storage/storage-classes/#default-storageclass">Default StorageClass</a>
+ * @see <a href="https://kubernetes.io/docs/concepts/storage/storage-classes/#default-storageclass">Default
+ *     StorageClass</a>
  */
 public final class DefaultStorageClass implements AdmissionPlugin {
 

@@ -6,9 +6,10 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Pods stay five minutes on a node that is not ready or cannot be reached, unless they say otherwise.
+ * Adds five-minute tolerations for not-ready and unreachable nodes to pods that do not have them.
  *
- * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/admission-controllers/#defaulttolerationseconds">DefaultTolerationSeconds</a>
+ * @see <a
+ *     href="https://kubernetes.io/docs/reference/access-authn-authz/admission-controllers/#defaulttolerationseconds">DefaultTolerationSeconds</a>
  */
 public final class DefaultTolerationSeconds implements AdmissionPlugin {
 

@@ -10,9 +10,10 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Claims may ask for the access of an administrator only in namespaces that are labelled for it.
+ * Allows ResourceClaims to request admin access only in namespaces that are labeled for it.
  *
- * @see <a href="https://kubernetes.io/docs/concepts/scheduling-eviction/dynamic-resource-allocation/#admin-access">Admin
+ * @see <a
+ *     href="https://kubernetes.io/docs/concepts/scheduling-eviction/dynamic-resource-allocation/#admin-access">Admin
  *     access</a>
  */
 public final class DeviceAdminAccess implements AdmissionPlugin {

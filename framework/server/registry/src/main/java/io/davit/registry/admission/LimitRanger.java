@@ -18,8 +18,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A namespace's LimitRanges: their defaults fill what the containers of a new pod leave open, and pods and claims outside their bounds
- * are refused with everything that is wrong. Updates of a pod are only looked at when they resize it.
+ * Enforces a namespace's LimitRanges. Applies their defaults to the containers of new pods, and rejects pods and PVCs
+ * that violate their limits, listing all violations. Pod updates are only checked on resize.
  *
  * @see <a href="https://kubernetes.io/docs/concepts/policy/limit-range/">Limit ranges</a>
  */
@@ -74,7 +74,7 @@ public final class LimitRanger implements AdmissionPlugin {
 
     private static boolean concerns(Attributes attributes) {
         if (attributes.isAbout("", "persistentvolumeclaims")) {
-            // Or a claim outside later bounds could never lose its finalizer.
+            // Otherwise a PVC that violates newer limits could never have its finalizer removed.
             ObjectNode old = attributes.old();
             return old == null || !old.path("metadata").has("deletionTimestamp");
         }
@@ -118,7 +118,7 @@ public final class LimitRanger implements AdmissionPlugin {
         }
     }
 
-    /** Sets what is not there yet; the names of what was set. */
+    /** Sets missing values and returns their names. */
     private static Set<String> set(ObjectNode container, String field, ObjectNode defaults) {
         Set<String> made = new TreeSet<>();
         defaults.properties().forEach(e -> {
@@ -164,15 +164,15 @@ public final class LimitRanger implements AdmissionPlugin {
                 }
             }
             default -> {
-                // Bounds of a kind of thing that is none of ours.
+                // The limit is for another type of object.
             }
         }
     }
 
     /**
-     * One item of a LimitRange against what is asked for.
+     * Checks requests and limits against one item of a LimitRange.
      *
-     * @param limits null where there is no such thing as a limit
+     * @param limits null for objects that have no limits
      */
     private record LimitCheck(
             JsonNode item, Amounts requests, @Nullable Amounts limits, Set<String> problems) {

@@ -3,7 +3,7 @@ package io.davit.registry.admission;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
 
-/** What a mirror pod, which shows a pod that a node runs by itself, may not refer to. */
+/** Checks that a mirror pod, which represents a static pod, references no forbidden objects. */
 final class MirrorPods {
 
     private MirrorPods() {}

@@ -5,7 +5,7 @@ import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The Secrets that the pods of a service account may refer to, where its annotation says that these are all. */
+/** The Secrets that pods may reference if their service account is annotated to enforce mountable secrets. */
 record MountableSecrets(String account, Set<String> secrets, Set<String> pullSecrets) {
 
     MountableSecrets(ObjectNode account) {

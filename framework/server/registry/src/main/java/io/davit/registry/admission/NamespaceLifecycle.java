@@ -16,16 +16,17 @@ import java.util.function.Function;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Objects are made only in namespaces that exist and are not being deleted; the namespaces that every cluster needs stay.
+ * Rejects creating objects in a missing or terminating namespace, and deleting system namespaces.
  *
- * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/admission-controllers/#namespacelifecycle">NamespaceLifecycle</a>
+ * @see <a
+ *     href="https://kubernetes.io/docs/reference/access-authn-authz/admission-controllers/#namespacelifecycle">NamespaceLifecycle</a>
  */
 public final class NamespaceLifecycle implements AdmissionPlugin {
 
     private static final Set<String> IMMORTAL = Set.of("default", "kube-system", "kube-public");
     private static final GroupResource NAMESPACES = new GroupResource("", "namespaces");
 
-    /** May be asked about namespaces that do not exist. */
+    /** Access reviews are allowed in namespaces that do not exist. */
     private static final GroupResource REVIEWS = new GroupResource("authorization.k8s.io", "localsubjectaccessreviews");
 
     private static final Function<ObjectNode, Boolean> IS_TERMINATING =

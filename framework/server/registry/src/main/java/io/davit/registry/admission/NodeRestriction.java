@@ -12,9 +12,10 @@ import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A node changes nothing but itself and the pods that are on it, whatever its roles allow.
+ * Limits a node to modifying its own Node and the pods that are bound to it, regardless of its roles.
  *
- * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/admission-controllers/#noderestriction">NodeRestriction</a>
+ * @see <a
+ *     href="https://kubernetes.io/docs/reference/access-authn-authz/admission-controllers/#noderestriction">NodeRestriction</a>
  */
 public final class NodeRestriction implements AdmissionPlugin {
 
@@ -22,7 +23,7 @@ public final class NodeRestriction implements AdmissionPlugin {
     private static final String LEASES = "kube-node-lease";
     private static final GroupVersionResource PODS = new GroupVersionResource("", "v1", "pods");
 
-    /** Labels of Kubernetes that a node may give itself. */
+    /** The Kubernetes labels that a node may set on itself. */
     private static final Set<String> OWN_LABELS = Set.of(
             "kubernetes.io/hostname",
             "kubernetes.io/os",
@@ -36,7 +37,7 @@ public final class NodeRestriction implements AdmissionPlugin {
             "topology.kubernetes.io/zone",
             "node.kubernetes.io/instance-type");
 
-    /** The same for all labels with such a prefix. */
+    /** The label prefixes that a node may set on itself. */
     private static final List<String> OWN_PREFIXES = List.of("kubelet.kubernetes.io", "node.kubernetes.io");
 
     private final Reads reads;
@@ -72,7 +73,7 @@ public final class NodeRestriction implements AdmissionPlugin {
                 }
             }
             default -> {
-                // It is for its roles to say.
+                // Other resources are left to authorization.
             }
         }
     }
@@ -162,7 +163,7 @@ public final class NodeRestriction implements AdmissionPlugin {
         return changed;
     }
 
-    /** Labels outside of Kubernetes' own domains are anybody's. */
+    /** Labels outside the Kubernetes domains are unrestricted. */
     private static boolean isOwn(String label) {
         int slash = label.indexOf('/');
         String domain = slash < 0 ? "" : label.substring(0, slash);

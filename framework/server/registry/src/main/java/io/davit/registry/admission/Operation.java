@@ -1,6 +1,6 @@
 package io.davit.registry.admission;
 
-/** What is done to an object, as admission names it. */
+/** The operation of an admission request. */
 public enum Operation {
     CREATE,
     UPDATE,

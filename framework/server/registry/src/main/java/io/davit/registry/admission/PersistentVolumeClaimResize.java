@@ -6,9 +6,10 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Only bound claims of a class that allows it may grow.
+ * Allows expanding a PVC only if it is bound and its StorageClass allows volume expansion.
  *
- * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/admission-controllers/#persistentvolumeclaimresize">PersistentVolumeClaimResize</a>
+ * @see <a
+ *     href="https://kubernetes.io/docs/reference/access-authn-authz/admission-controllers/#persistentvolumeclaimresize">PersistentVolumeClaimResize</a>
  */
 public final class PersistentVolumeClaimResize implements AdmissionPlugin {
 

@@ -10,9 +10,11 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Keeps the pods of a namespace on nodes with the labels of its annotation {@code scheduler.alpha.kubernetes.io/node-selector}. Off by default.
+ * Applies the node selector in a namespace's {@code scheduler.alpha.kubernetes.io/node-selector} annotation to its
+ * pods. Disabled by default.
  *
- * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/admission-controllers/#podnodeselector">PodNodeSelector</a>
+ * @see <a
+ *     href="https://kubernetes.io/docs/reference/access-authn-authz/admission-controllers/#podnodeselector">PodNodeSelector</a>
  */
 public final class PodNodeSelector implements AdmissionPlugin {
 
@@ -24,10 +26,10 @@ public final class PodNodeSelector implements AdmissionPlugin {
     private final Settings settings;
 
     /**
-     * What an administrator says of all namespaces.
+     * The plugin's cluster-wide configuration.
      *
-     * @param usual the labels of nodes where a namespace has no annotation
-     * @param allowed by namespace, the only labels that its pods may ask for; a namespace without any may have all
+     * @param usual the default node selector for namespaces without the annotation
+     * @param allowed the labels that pods may select, by namespace; a namespace without any is unrestricted
      */
     public record Settings(Map<String, String> usual, Map<String, Map<String, String>> allowed) {
 
@@ -54,7 +56,7 @@ public final class PodNodeSelector implements AdmissionPlugin {
         return false;
     }
 
-    /** Adds the labels of the namespace to those that the pod asks for. */
+    /** Merges the namespace's node selector into the pod's. */
     @Override
     public void admit(Attributes attributes) {
         ObjectNode pod = newPod(attributes);
@@ -115,7 +117,7 @@ public final class PodNodeSelector implements AdmissionPlugin {
         return labels;
     }
 
-    /** Labels that are written as {@code a=b,c=d}; null when they are not. */
+    /** Parses labels of the form {@code a=b,c=d}. Returns null if they are malformed. */
     public static @Nullable Map<String, String> labels(String text) {
         Map<String, String> labels = new TreeMap<>();
         for (String part : text.isBlank() ? new String[0] : text.split(",", -1)) {

@@ -6,9 +6,9 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The Secrets that a pod gets into its volumes and variables.
+ * A Secret that a pod references in a volume or environment variable.
  *
- * @param by who refers to it, in the words of a refusal
+ * @param by the source of the reference, as named in error messages
  */
 record PodSecrets(String by, String secret) {
 

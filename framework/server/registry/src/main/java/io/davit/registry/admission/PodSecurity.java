@@ -20,8 +20,8 @@ import java.util.function.Supplier;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A namespace's labels say how much its pods may do: pods are refused, warned about and noted, what makes pods is warned about and
- * noted.
+ * Enforces the Pod Security Standards that a namespace's labels select. Pods are subject to the enforce, warn and audit
+ * modes, and workloads with pod templates only to warn and audit.
  *
  * @see <a href="https://kubernetes.io/docs/concepts/security/pod-security-admission/">Pod security admission</a>
  */
@@ -34,7 +34,7 @@ public final class PodSecurity implements AdmissionPlugin {
 
     private static final String EXEMPT = Policy.PREFIX + "exempt";
 
-    /** Those that leave a pod's specification alone. */
+    /** The subresources that do not change a pod's spec. */
     private static final Set<String> HARMLESS_SUBRESOURCES =
             Set.of("exec", "attach", "binding", "eviction", "log", "portforward", "proxy", "status");
 
@@ -146,7 +146,7 @@ public final class PodSecurity implements AdmissionPlugin {
         String name = attributes.target().name();
         switch (change) {
             case LabelChange.Fine() -> {
-                // Nobody needs to know.
+                // Nothing to report.
             }
             case LabelChange.Refused(var causes) -> throw ApiException.invalid("", "Namespace", name, causes);
             case LabelChange.Tightened(Standard enforce) ->

@@ -12,11 +12,13 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Gives pods the tolerations of their namespace, and refuses those that it does not allow. Off by default.
+ * Adds a namespace's default tolerations to pods, and rejects tolerations that it does not allow. Disabled by default.
  *
- * <p>The annotations {@code scheduler.alpha.kubernetes.io/defaultTolerations} and {@code …/tolerationsWhitelist} of a namespace hold lists in JSON.
+ * <p>The namespace annotations {@code scheduler.alpha.kubernetes.io/defaultTolerations} and {@code
+ * …/tolerationsWhitelist} contain JSON lists.
  *
- * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/admission-controllers/#podtolerationrestriction">PodTolerationRestriction</a>
+ * @see <a
+ *     href="https://kubernetes.io/docs/reference/access-authn-authz/admission-controllers/#podtolerationrestriction">PodTolerationRestriction</a>
  */
 public final class PodTolerationRestriction implements AdmissionPlugin {
 
@@ -25,7 +27,7 @@ public final class PodTolerationRestriction implements AdmissionPlugin {
     private static final String ALLOWED = "scheduler.alpha.kubernetes.io/tolerationsWhitelist";
     private static final String TOLERATIONS = "tolerations";
 
-    /** What asks for memory may go where little is left: it is not the first to be evicted. */
+    /** Pods that are not BestEffort tolerate memory pressure, because they are not evicted first. */
     private static final ArrayNode MEMORY_PRESSURE = Json.array()
             .add(Json.object()
                     .put("key", "node.kubernetes.io/memory-pressure")
@@ -35,7 +37,7 @@ public final class PodTolerationRestriction implements AdmissionPlugin {
     private final Reads reads;
     private final Settings settings;
 
-    /** What holds where a namespace has no annotation. An empty list of what is allowed allows everything. */
+    /** The defaults for namespaces without annotations. An empty allowlist allows everything. */
     public record Settings(ArrayNode usual, ArrayNode allowed) {
 
         public static final Settings NONE = new Settings(Json.array(), Json.array());
@@ -92,7 +94,7 @@ public final class PodTolerationRestriction implements AdmissionPlugin {
         }
     }
 
-    /** Null when the namespace does not say. */
+    /** Returns null if the namespace does not have the annotation. */
     private @Nullable ArrayNode ofNamespace(Attributes attributes, String annotation) {
         ObjectNode namespace = reads.find(NAMESPACES, attributes.target().namespace());
         String text =
@@ -108,7 +110,7 @@ public final class PodTolerationRestriction implements AdmissionPlugin {
                 return list;
             }
         } catch (ApiException e) {
-            // told below
+            // reported below
         }
         throw attributes.forbidden("the annotation " + annotation + " of its namespace is no list in JSON");
     }

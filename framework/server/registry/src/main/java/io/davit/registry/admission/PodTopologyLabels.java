@@ -8,9 +8,10 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A pod that gets a node also gets the labels that say where the node is.
+ * Copies a node's topology labels to pods when they are bound to it.
  *
- * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/admission-controllers/#podtopologylabels">PodTopologyLabels</a>
+ * @see <a
+ *     href="https://kubernetes.io/docs/reference/access-authn-authz/admission-controllers/#podtopologylabels">PodTopologyLabels</a>
  */
 public final class PodTopologyLabels implements AdmissionPlugin {
 
@@ -47,7 +48,7 @@ public final class PodTopologyLabels implements AdmissionPlugin {
         }
     }
 
-    /** The node that a new pod names, or that a Binding gives to one; empty for everything else. */
+    /** Returns the node of a new pod or a Binding; empty for any other request. */
     private static String node(Attributes attributes, ObjectNode object) {
         if (attributes.isAbout("", "pods")) {
             return object.path("spec").path("nodeName").asString("");

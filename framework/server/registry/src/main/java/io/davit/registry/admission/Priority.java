@@ -10,9 +10,10 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Gives a pod the number that its priority class stands for, and keeps default classes from becoming several.
+ * Resolves a pod's PriorityClass to its priority value, and prevents multiple default classes.
  *
- * @see <a href="https://kubernetes.io/docs/concepts/scheduling-eviction/pod-priority-preemption/">Pod priority and preemption</a>
+ * @see <a href="https://kubernetes.io/docs/concepts/scheduling-eviction/pod-priority-preemption/">Pod priority and
+ *     preemption</a>
  */
 public final class Priority implements AdmissionPlugin {
 
@@ -51,7 +52,7 @@ public final class Priority implements AdmissionPlugin {
         }
     }
 
-    /** What was set on creation needs not be repeated. */
+    /** Keeps a value that was set on creation if an update omits it. */
     private static void keep(String field, ObjectNode spec, JsonNode old) {
         if (!spec.hasNonNull(field) && old.hasNonNull(field)) {
             spec.set(field, old.path(field));

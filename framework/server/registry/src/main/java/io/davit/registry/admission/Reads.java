@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The objects that plugins look at, from memory. */
+/** Gives admission plugins read access to cached objects. */
 public record Reads(Catalog catalog) {
 
     /** A cluster-scoped object; null when there is none. */
@@ -44,7 +44,7 @@ public record Reads(Catalog catalog) {
                         .toList();
     }
 
-    /** The objects of a namespace. */
+    /** Returns the objects in a namespace. */
     List<ObjectNode> in(GroupVersionResource resource, String namespace) {
         ServedVersion served = catalog.find(resource);
         return served == null
@@ -54,7 +54,7 @@ public record Reads(Catalog catalog) {
                         .toList();
     }
 
-    /** The objects of a namespace, each parsed when it is asked for. */
+    /** Returns the objects in a namespace, each parsed lazily. */
     List<Supplier<ObjectNode>> later(GroupVersionResource resource, String namespace) {
         ServedVersion served = catalog.find(resource);
         return served == null
@@ -64,7 +64,7 @@ public record Reads(Catalog catalog) {
                         .toList();
     }
 
-    /** Of several that are marked as the default the newest one, and of equally old ones the first by name. */
+    /** Returns the newest object that is marked as default, breaking ties by name. */
     @Nullable
     ObjectNode newest(GroupVersionResource resource, Predicate<ObjectNode> isDefault) {
         return all(resource).stream()
@@ -77,7 +77,7 @@ public record Reads(Catalog catalog) {
                 .orElse(null);
     }
 
-    /** Whether an annotation says true. */
+    /** Returns a predicate that tests whether an annotation is {@code true}. */
     static Predicate<ObjectNode> annotated(String annotation) {
         return object -> object.path("metadata")
                 .path("annotations")

@@ -5,9 +5,11 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * What mutating plugins remember of one request, so that plugins may see once more what later ones have changed.
+ * The per-request state that lets mutating plugins be reinvoked after later plugins change the object.
  *
- * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/extensible-admission-controllers/#reinvocation-policy">Reinvocation policy</a>
+ * @see <a
+ *     href="https://kubernetes.io/docs/reference/access-authn-authz/extensible-admission-controllers/#reinvocation-policy">Reinvocation
+ *     policy</a>
  */
 public final class Reinvocation {
 
@@ -15,22 +17,22 @@ public final class Reinvocation {
     private boolean asked;
     private boolean again;
 
-    /** Asks for the whole chain of mutating plugins to run once more. */
+    /** Requests a second pass of all mutating plugins. */
     public void ask() {
         asked = true;
     }
 
-    /** Whether this is the second run. */
+    /** Returns whether this is the second pass. */
     public boolean isAgain() {
         return again;
     }
 
-    /** What a plugin remembers of the first run; made when first asked for. */
+    /** Returns the state that a plugin keeps between passes, creating it on first use. */
     public <T> T memory(Class<T> type, Supplier<T> fresh) {
         return type.cast(memories.computeIfAbsent(type, missing -> fresh.get()));
     }
 
-    /** Begins the second run, if one was asked for and this is not it. */
+    /** Starts the second pass if it was requested and has not run yet. */
     boolean begin() {
         boolean begins = asked && !again;
         again = again || begins;

@@ -7,9 +7,9 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Which calls of a mutating plugin are made once more in the second run of a request, because something was changed after them.
+ * Tracks which calls of a mutating plugin must be reinvoked because the object changed after them.
  *
- * @param <C> tells calls apart
+ * @param <C> the key that identifies a call
  */
 public class Rerun<C> {
 
@@ -17,30 +17,30 @@ public class Rerun<C> {
     private final Set<C> wanted = new HashSet<>();
     private @Nullable ObjectNode left;
 
-    /** Begins a run of the plugin. What other plugins have changed since the first counts like a change of its own. */
+    /** Begins a pass. Changes by other plugins since the first pass count as changes by this one. */
     public void begin(Attributes attributes) {
         if (attributes.reinvocation().isAgain() && !Objects.equals(left, attributes.object())) {
             changed();
         }
     }
 
-    /** Ends a run of the plugin. */
+    /** Ends a pass. */
     public void end(Attributes attributes) {
         ObjectNode object = attributes.object();
         left = object == null ? null : object.deepCopy();
     }
 
-    /** Whether the second run makes this call. */
+    /** Returns whether the second pass must repeat this call. */
     public boolean wants(C call) {
         return wanted.contains(call);
     }
 
-    /** The call wants to be made again if something changes after it. */
+    /** Registers a call for reinvocation if the object changes later. */
     public void made(C call) {
         made.add(call);
     }
 
-    /** The object is not what it was: what was called before wants to see it again. */
+    /** Records that the object changed, which marks the registered calls for reinvocation. */
     public void changed() {
         wanted.addAll(made);
         made.clear();

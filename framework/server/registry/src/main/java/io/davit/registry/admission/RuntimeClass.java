@@ -10,7 +10,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A pod of a runtime class gets what the class costs and where it may run.
+ * Applies the overhead and scheduling constraints of a pod's RuntimeClass.
  *
  * @see <a href="https://kubernetes.io/docs/concepts/containers/runtime-class/">Runtime class</a>
  */

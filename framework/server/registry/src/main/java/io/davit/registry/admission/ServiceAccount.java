@@ -13,11 +13,12 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Gives a pod the service account {@code default} unless it names another, a volume with the account's token, and its image pull secrets.
+ * Defaults a pod's service account to {@code default}, and adds the account's token volume and image pull secrets.
  *
- * <p>It has to be enabled: without the controller that makes the default accounts, no pod could be created.
+ * <p>It must be enabled explicitly: without the controller that creates the default accounts, no pod could be created.
  *
- * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/service-accounts-admin/#serviceaccount-admission-controller">ServiceAccount
+ * @see <a
+ *     href="https://kubernetes.io/docs/reference/access-authn-authz/service-accounts-admin/#serviceaccount-admission-controller">ServiceAccount
  *     admission controller</a>
  */
 public final class ServiceAccount implements AdmissionPlugin {
@@ -32,7 +33,7 @@ public final class ServiceAccount implements AdmissionPlugin {
     private static final int MODE = 0644;
     private static final int TOKEN_SECONDS = 3607;
 
-    /** How long a new namespace may wait for its default account. */
+    /** How long to wait for the default service account of a new namespace. */
     private static final Duration PATIENCE = Duration.ofSeconds(2);
 
     private static final Duration PAUSE = Duration.ofMillis(20);
@@ -126,7 +127,7 @@ public final class ServiceAccount implements AdmissionPlugin {
         }
     }
 
-    /** The pod's own word wins over its account's. */
+    /** The pod's setting takes precedence over the service account's. */
     private static boolean mountsToken(ObjectNode spec, ObjectNode account) {
         String field = "automountServiceAccountToken";
         return spec.hasNonNull(field)

@@ -8,10 +8,11 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Who approves a request for a certificate, or signs it, needs the right to do so for its signer: {@code approve} or {@code sign} on
- * {@code signers} with the signer's name, or {@code domain/*} for all of a domain.
+ * Requires permission to approve or sign a CertificateSigningRequest: the {@code approve} or {@code sign} verb on
+ * {@code signers}, for the signer's name or for {@code domain/*}.
  *
- * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/certificate-signing-requests/#authorization">Authorization</a>
+ * @see <a
+ *     href="https://kubernetes.io/docs/reference/access-authn-authz/certificate-signing-requests/#authorization">Authorization</a>
  */
 public final class SignerRights implements AdmissionPlugin {
 

@@ -6,9 +6,11 @@ import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Volumes and claims are born with a finalizer, so that none goes while it is in use.
+ * Adds a finalizer to new PersistentVolumes and PVCs, so that they are not deleted while in use.
  *
- * @see <a href="https://kubernetes.io/docs/concepts/storage/persistent-volumes/#storage-object-in-use-protection">Storage object in use protection</a>
+ * @see <a
+ *     href="https://kubernetes.io/docs/concepts/storage/persistent-volumes/#storage-object-in-use-protection">Storage
+ *     object in use protection</a>
  */
 public final class StorageObjectInUseProtection implements AdmissionPlugin {
 

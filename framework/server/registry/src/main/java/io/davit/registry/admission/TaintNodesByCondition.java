@@ -5,9 +5,10 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A new node takes no pods until somebody has found it ready.
+ * Taints new nodes as not ready, so that no pods are scheduled on them until they are.
  *
- * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/admission-controllers/#taintnodesbycondition">TaintNodesByCondition</a>
+ * @see <a
+ *     href="https://kubernetes.io/docs/reference/access-authn-authz/admission-controllers/#taintnodesbycondition">TaintNodesByCondition</a>
  */
 public final class TaintNodesByCondition implements AdmissionPlugin {
 

@@ -7,15 +7,16 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 
 /**
- * Lists of tolerations.
+ * Merges and compares lists of tolerations.
  *
- * @see <a href="https://kubernetes.io/docs/concepts/scheduling-eviction/taint-and-toleration/">Taints and tolerations</a>
+ * @see <a href="https://kubernetes.io/docs/concepts/scheduling-eviction/taint-and-toleration/">Taints and
+ *     tolerations</a>
  */
 final class Tolerations {
 
     private Tolerations() {}
 
-    /** All of them, without those that tolerate nothing that another one does not tolerate. */
+    /** Merges two lists, dropping tolerations that another one covers. */
     static ArrayNode together(JsonNode some, JsonNode others) {
         List<JsonNode> all = new ArrayList<>();
         some.forEach(all::add);
@@ -33,7 +34,7 @@ final class Tolerations {
         return kept;
     }
 
-    /** Whether one of these tolerates everything that the other does. */
+    /** Returns whether one of these tolerations is a superset of the other. */
     static boolean covers(ArrayNode these, JsonNode other) {
         return these.valueStream().anyMatch(each -> covers(each, other));
     }
@@ -53,7 +54,7 @@ final class Tolerations {
                                 && text(wide, "value").equals(text(narrow, "value")));
     }
 
-    /** Without seconds it lasts for ever. */
+    /** A toleration without {@code tolerationSeconds} lasts forever. */
     private static boolean lastsAsLong(JsonNode wide, JsonNode narrow) {
         JsonNode most = wide.path("tolerationSeconds");
         JsonNode wanted = narrow.path("tolerationSeconds");

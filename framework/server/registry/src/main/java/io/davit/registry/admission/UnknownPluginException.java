@@ -2,7 +2,7 @@ package io.davit.registry.admission;
 
 import java.util.List;
 
-/** Somebody wants to turn an admission plugin on or off that there is not. */
+/** Thrown when an unknown admission plugin is enabled or disabled. */
 public final class UnknownPluginException extends RuntimeException {
 
     private static final long serialVersionUID = 1;

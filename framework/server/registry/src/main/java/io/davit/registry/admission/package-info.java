@@ -1,4 +1,4 @@
-/** What may still change or refuse a write after it was understood. */
+/** Admission plugins, which mutate or reject writes after decoding. */
 @NullMarked
 package io.davit.registry.admission;
 

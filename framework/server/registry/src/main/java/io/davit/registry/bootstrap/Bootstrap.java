@@ -30,7 +30,10 @@ import java.util.concurrent.Future;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Makes the objects that a cluster cannot be without, where they are missing. Several servers on one store may do so at the same time. */
+/**
+ * Creates the objects that every cluster needs if they are missing. Several servers on one store may run this
+ * concurrently.
+ */
 public final class Bootstrap {
 
     private static final List<String> NAMESPACES = List.of("kube-system", "kube-public", "kube-node-lease", "default");
@@ -46,7 +49,7 @@ public final class Bootstrap {
                     2_000_001_000,
                     "Used for system critical pods that must not be moved from their current node."));
 
-    /** Where Services get their addresses, and the first of them. */
+    /** The Service CIDR and its first address. */
     private static final String SERVICE_RANGE = "10.0.0.0/16";
 
     private static final String SERVICE_ADDRESS = "10.0.0.1";
@@ -55,7 +58,7 @@ public final class Bootstrap {
     private static final GroupVersionResource ADDRESSES =
             new GroupVersionResource("networking.k8s.io", "v1", "ipaddresses");
 
-    /** How long another server that starts may take for one object. */
+    /** How many attempts to allow while another starting server creates the same object. */
     private static final int TRIES = 50;
 
     private static final Duration PAUSE = Duration.ofMillis(100);
@@ -78,7 +81,7 @@ public final class Bootstrap {
         startObjects();
     }
 
-    /** Side by side: a durable store commits many writers at once. */
+    /** Creates the objects concurrently, because a durable store commits concurrent writes together. */
     private void startObjects() {
         try (ExecutorService writers = Executors.newVirtualThreadPerTaskExecutor()) {
             List<Future<Boolean>> made = StartObjects.all().stream()
@@ -142,7 +145,7 @@ public final class Bootstrap {
                 WriteOptions.system());
     }
 
-    /** Whoever made the object may have ended before it wrote the status. */
+    /** The server that created the object may have stopped before writing its status. */
     private boolean lacksStatus(GroupVersionResource resource, String name) {
         CachedObject present = catalog.get(resource, "", name);
         return present != null && !hasConditions(present.tree());
@@ -164,7 +167,7 @@ public final class Bootstrap {
         ensure(new GroupVersionResource("scheduling.k8s.io", "v1", "priorityclasses"), "", priority.name(), object);
     }
 
-    /** The range that Services get their addresses from; nothing but the server makes it ready. */
+    /** Creates the default ServiceCIDR and marks it ready, which no controller does. */
     private void serviceRange() {
         ObjectNode range = object("networking.k8s.io/v1", "ServiceCIDR", "kubernetes");
         range.putObject("spec").putArray("cidrs").add(SERVICE_RANGE);
@@ -221,7 +224,7 @@ public final class Bootstrap {
         }
     }
 
-    /** Another server has taken the address, and is about to make the Service. */
+    /** Waits for another server that has allocated the address and is about to create the Service. */
     private static void awaitOtherServer() {
         try {
             Thread.sleep(PAUSE);
@@ -231,7 +234,10 @@ public final class Bootstrap {
         }
     }
 
-    /** Whoever took the address for the Service ended before it made the Service. An address of another Service stays. */
+    /**
+     * Releases the address if the server that allocated it stopped before creating the Service. An address of another
+     * Service is kept.
+     */
     private void freeAddress() {
         StoredResource addresses = catalog.require(ADDRESSES).stored();
         CachedObject taken = addresses.cache().get(addresses.key("", SERVICE_ADDRESS));
@@ -258,7 +264,7 @@ public final class Bootstrap {
         ensure(new GroupVersionResource("", "v1", "namespaces"), "", name, object("v1", "Namespace", name));
     }
 
-    /** Creates the object unless one of its name exists; true when it did. */
+    /** Creates the object unless it exists. Returns whether it was created. */
     private boolean ensure(GroupVersionResource resource, String namespace, String name, ObjectNode object) {
         ServedVersion served = catalog.require(resource);
         if (served.stored().cache().get(served.stored().key(namespace, name)) != null) {
@@ -277,14 +283,17 @@ public final class Bootstrap {
         }
     }
 
-    /** etcd that has much to do acknowledges a write before it tells of it, and what comes next needs to know the object. */
+    /**
+     * Waits until the object is in the cache. A busy etcd acknowledges a write before it delivers the watch event, and
+     * later steps need the object.
+     */
     private static void awaitTold(StoredResource stored, String key) {
         for (int left = TRIES; stored.cache().get(key) == null && left > 0; left--) {
             try {
                 stored.store().catchUp();
                 return;
             } catch (UnavailableException e) {
-                // it may tell a little later
+                // the event may still arrive later
             }
         }
     }

@@ -10,10 +10,11 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Gives default roles and bindings back what they lack, at each start: rules, subjects, labels. What an administrator has added stays, and
- * so does all of an object whose annotation {@code rbac.authorization.kubernetes.io/autoupdate} says {@code false}.
+ * Restores missing rules, subjects and labels in the default roles and bindings at each start. Additions are kept, and
+ * objects whose {@code rbac.authorization.kubernetes.io/autoupdate} annotation is {@code false} are left unchanged.
  *
- * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/rbac/#auto-reconciliation">Auto-reconciliation</a>
+ * @see <a
+ *     href="https://kubernetes.io/docs/reference/access-authn-authz/rbac/#auto-reconciliation">Auto-reconciliation</a>
  */
 final class RestoredRights {
 
@@ -22,12 +23,12 @@ final class RestoredRights {
 
     private RestoredRights() {}
 
-    /** Whether an object of every cluster's beginning is a role or a binding. */
+    /** Returns whether a bootstrap object is a role or a binding. */
     static boolean include(ObjectNode expected) {
         return expected.path("apiVersion").asString("").startsWith(GROUP);
     }
 
-    /** The present object with what it lacks; equal to it when that is nothing. */
+    /** Returns the existing object with any missing parts added. */
     static ObjectNode completed(ObjectNode present, ObjectNode expected) {
         ObjectNode next = present.deepCopy();
         if (present.path("metadata")
@@ -63,7 +64,7 @@ final class RestoredRights {
         return next;
     }
 
-    /** The list of a field, which may be absent or null. */
+    /** Returns the array in a field, which may be absent or null. */
     private static ArrayNode list(ObjectNode object, String field) {
         return object.get(field) instanceof ArrayNode present ? present : object.putArray(field);
     }

@@ -12,10 +12,11 @@ import java.util.Objects;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The roles, bindings, flow schemas and API services that every cluster begins with, from a resource with one object per line. The times
- * in their statuses are left open.
+ * Loads the default roles, bindings, FlowSchemas and APIServices from a class path resource with one object per line.
+ * Their status timestamps are unset.
  *
- * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/rbac/#default-roles-and-role-bindings">Default roles</a>
+ * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/rbac/#default-roles-and-role-bindings">Default
+ *     roles</a>
  */
 final class StartObjects {
 

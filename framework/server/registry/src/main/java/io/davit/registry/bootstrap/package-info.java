@@ -1,4 +1,4 @@
-/** What exists in every cluster from its first moment. */
+/** Creates the objects that every cluster starts with. */
 @NullMarked
 package io.davit.registry.bootstrap;
 

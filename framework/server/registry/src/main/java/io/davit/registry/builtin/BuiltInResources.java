@@ -13,14 +13,19 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Puts the built-in kinds into the catalog. Versions (and groups) of a resource with the same plural are stored together. */
+/**
+ * Registers the built-in kinds in the catalog. All versions and groups of a resource with the same plural share their
+ * storage.
+ */
 public final class BuiltInResources {
 
     private static final String ROOT = "/registry/";
 
     private BuiltInResources() {}
 
-    /** @param own strategies that are the registry's own, instead of those that come with the kinds */
+    /**
+     * @param own strategies that override those of the kinds
+     */
     public static void register(BuiltInKinds kinds, Map<GroupResource, Strategy> own, Store store, Catalog catalog) {
         Map<String, StoredResource> storedResources = new HashMap<>();
         catalog.change(all -> {
@@ -39,7 +44,7 @@ public final class BuiltInResources {
         });
     }
 
-    /** The version that all versions of a resource are stored in. */
+    /** Returns the storage version of a resource. */
     private static ResourceDefinition stored(BuiltInKind kind, BuiltInKinds kinds) {
         ResourceDefinition stored = kinds.resource(kind.stored());
         return stored == null ? kind.definition() : stored;

@@ -20,7 +20,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
-/** A version of a built-in kind. Its working form is the stored version. */
+/** The codec for one version of a built-in kind. Its working form is the storage version. */
 final class BuiltInVersionCodec implements VersionCodec {
 
     private final ResourceDefinition definition;
@@ -58,7 +58,7 @@ final class BuiltInVersionCodec implements VersionCodec {
         return read;
     }
 
-    /** A patch may have turned the object into another version of its kind: that is converted back. */
+    /** Converts the object back if a patch changed its apiVersion to another version of the kind. */
     @Override
     public Decoded decode(ObjectNode tree) {
         String apiVersion = tree.path("apiVersion").asString("");

@@ -1,4 +1,4 @@
-/** The built-in kinds, as resources of the catalog. */
+/** Registers the built-in kinds as resources in the catalog. */
 @NullMarked
 package io.davit.registry.builtin;
 

@@ -2,7 +2,7 @@ package io.davit.registry.cache;
 
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Bytes of which many may take a part, as long as there are some left. */
+/** A shared memory budget in bytes. */
 final class Budget {
 
     private final long limit;
@@ -12,7 +12,7 @@ final class Budget {
         this.limit = limit;
     }
 
-    /** Whether they were left; what was taken is to be given back. */
+    /** Reserves bytes and returns whether they were available. Reserved bytes must be released. */
     boolean take(long bytes) {
         if (taken.addAndGet(bytes) <= limit) {
             return true;

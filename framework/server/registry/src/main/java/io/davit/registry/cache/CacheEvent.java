@@ -4,8 +4,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One change in the log. Events form a linked list that watchers walk at their own pace; what no watcher and no log needs any
- * more is garbage.
+ * An event in the change log. Events form a linked list that watchers traverse at their own pace. An event is
+ * garbage-collected once neither the log nor a watcher references it.
  */
 public final class CacheEvent {
 
@@ -51,12 +51,15 @@ public final class CacheEvent {
         return object;
     }
 
-    /** The state before; null when the object was created. Of a deletion, it carries the deletion's resourceVersion when asked as {@link #gone()}. */
+    /**
+     * Returns the previous state, or null if the object was created. {@link #gone()} returns it with the
+     * resourceVersion of a deletion.
+     */
     public @Nullable CachedObject previous() {
         return previous;
     }
 
-    /** The last state with the resourceVersion of this event, as DELETED events show it. */
+    /** Returns the last state with this event's resourceVersion, as sent in DELETED events. */
     public @Nullable CachedObject gone() {
         return previous == null ? null : previous.at(revision);
     }
@@ -65,7 +68,7 @@ public final class CacheEvent {
         return next;
     }
 
-    /** Its place in the log of this process: grows by one with each event. */
+    /** Returns the event's sequence number in this process's log. */
     long sequence() {
         return sequence;
     }
@@ -74,7 +77,7 @@ public final class CacheEvent {
         return nanos;
     }
 
-    /** About how much memory it holds: the state that it tells of, and the frame that is made of it. */
+    /** Returns the approximate memory that the event's state and frame retain. */
     long weight() {
         CachedObject told = object == null ? previous : object;
         return OVERHEAD + (told == null ? 0 : 2L * told.size());
@@ -85,9 +88,10 @@ public final class CacheEvent {
     }
 
     /**
-     * Bytes that are the same for many watchers are made once. Two threads may make the same ones at the same time.
+     * Returns an encoded frame, cached for all watchers. Concurrent callers may encode it more than once.
      *
-     * @param kind equal for watchers that get the same bytes; only the first {@value #FRAMES} kinds are kept
+     * @param kind the cache key, equal for watchers that get the same bytes; only the first {@value #FRAMES} keys are
+     *     cached
      */
     public byte[] frame(Object kind, Supplier<byte[]> make) {
         int kept = 0;

@@ -15,8 +15,7 @@ import tools.jackson.core.JsonToken;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * One state of one object: its key, its revision and the bytes that are served. What selectors ask for is read from the bytes
- * when first needed.
+ * One revision of an object: its key, revision and serialized JSON. The values that selectors need are parsed lazily.
  */
 public final class CachedObject {
 
@@ -34,7 +33,7 @@ public final class CachedObject {
     private final int size;
     private final int metadataOffset;
 
-    /** Why there are no bytes; whoever asks for them is told. */
+    /** The error to throw if the stored value is unreadable. */
     private final @Nullable StoreException unreadable;
 
     private volatile @Nullable Map<String, String> labels;
@@ -42,7 +41,7 @@ public final class CachedObject {
     private volatile @Nullable ObjectView shownAsStored;
     private volatile @Nullable Reading reading;
 
-    /** The state that a stored entry holds. */
+    /** Creates an instance from a store entry. */
     static CachedObject of(Entry entry) {
         StoreException unreadable = entry.unreadable() == null ? encrypted(entry) : entry.unreadable();
         if (unreadable != null) {
@@ -52,7 +51,7 @@ public final class CachedObject {
         return new CachedObject(entry.key(), json, entry.createRevision(), entry.modRevision());
     }
 
-    /** Values are encrypted and nobody was told how to read them: then they are no JSON. */
+    /** Returns the error for an encrypted value that cannot be decrypted because encryption is not configured. */
     private static @Nullable StoreException encrypted(Entry entry) {
         byte[] value = entry.value();
         return value.length > 0 && value[0] == ENCRYPTED
@@ -61,7 +60,7 @@ public final class CachedObject {
                 : null;
     }
 
-    /** The state that a lost race has met; null when the key is gone. */
+    /** Returns the current state from a failed compare-and-set, or null if the key was deleted. */
     public static @Nullable CachedObject of(Outcome.Stale stale) {
         Entry current = stale.current();
         return current == null ? null : of(current);
@@ -94,7 +93,7 @@ public final class CachedObject {
         this.createRevision = plain.createRevision;
     }
 
-    /** The same state in less memory; this one where that saves less than a tenth. */
+    /** Returns a compressed copy, or this instance if compression saves less than a tenth. */
     CachedObject compressedBy(Dictionary by) {
         byte[] compressed = by.compress(json());
         return compressed.length > size - size / 10 ? this : new CachedObject(this, compressed, by);
@@ -105,9 +104,10 @@ public final class CachedObject {
     }
 
     /**
-     * The bytes in the storage version, with the resourceVersion. Must not be changed. In a large cache each call decompresses them.
+     * Returns the JSON in the storage version, including the resourceVersion. The array must not be modified. In a
+     * large cache, each call decompresses it.
      *
-     * @throws StoreException when they are encrypted, and cannot be read
+     * @throws StoreException if the value is encrypted and cannot be read
      */
     public byte[] json() {
         requireReadable();
@@ -120,7 +120,7 @@ public final class CachedObject {
         }
     }
 
-    /** Whether there are bytes; else whoever asks for them is told why not. */
+    /** Returns whether the value is readable. If not, {@link #json()} throws. */
     public boolean isReadable() {
         return unreadable == null;
     }
@@ -146,12 +146,12 @@ public final class CachedObject {
         return key.substring(key.lastIndexOf('/') + 1);
     }
 
-    /** This state as what a write that expected nothing would meet. */
+    /** Returns this state as the result of a failed compare-and-set that expected no value. */
     public Outcome.Stale asStale() {
         return new Outcome.Stale(new Entry(key, StoredJson.withoutRevision(json()), createRevision, revision));
     }
 
-    /** A fresh tree, the caller's to change. */
+    /** Parses a new tree, which the caller may modify. */
     public ObjectNode tree() {
         return Json.parseObject(json());
     }
@@ -165,8 +165,8 @@ public final class CachedObject {
         return known;
     }
 
-    /** What a reader makes of the tree, made once as long as the same reader asks. */
-    @SuppressWarnings("unchecked") // only what this reader made is kept under it
+    /** Applies a function to the tree. The result is cached until a different function is passed. */
+    @SuppressWarnings("unchecked") // the cached value was produced by this reader
     public <T> T read(Function<ObjectNode, T> reader) {
         Reading known = reading;
         if (known == null || known.reader != reader) {
@@ -176,13 +176,13 @@ public final class CachedObject {
         return (T) known.made;
     }
 
-    /** The same state under another resourceVersion, as the event of its deletion shows it. */
+    /** Returns a copy with another resourceVersion, for a DELETED event. */
     CachedObject at(long otherRevision) {
         byte[] other = StoredJson.withRevision(StoredJson.withoutRevision(json()), otherRevision);
         return new CachedObject(key, other, createRevision, otherRevision);
     }
 
-    /** The bytes as a view shows them, made once per view. */
+    /** Returns the JSON as rendered by a view, cached per view. */
     byte[] servedBy(ObjectView view) {
         ServedVersion known = served;
         if (known != null && known.view == view) {
@@ -197,7 +197,9 @@ public final class CachedObject {
         return made;
     }
 
-    /** Whether a view is known to show the stored bytes as they are; of the views that do, the last one is known. */
+    /**
+     * Returns whether a view is known to serve the stored bytes unchanged. Only the most recent such view is recorded.
+     */
     public boolean isShownAsStored(ObjectView view) {
         return view.rendersStored() || shownAsStored == view;
     }

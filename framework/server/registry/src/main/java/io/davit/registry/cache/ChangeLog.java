@@ -3,18 +3,21 @@ package io.davit.registry.cache;
 import java.time.Duration;
 
 /**
- * The latest changes of one cache, for watches to start from and to read at their own pace. It is kept by age, by number and by size;
- * only size lets it forget what a running watch has yet to read.
+ * The recent changes of one cache, from which watches start and read at their own pace. It is bounded by age, count and
+ * size. Only the size bound evicts events that an open watch has not read.
  */
 final class ChangeLog {
 
-    /** How long a change stays at least, while there is room. */
+    /** The minimum retention of a change, memory permitting. */
     private static final long KEEP_NANOS = Duration.ofSeconds(75).toNanos();
 
     private static final int MIN_EVENTS = 1_000;
     private static final int MAX_EVENTS = 50_000;
 
-    /** Of changes that all running watches have read. Watches that resume before them read the store. */
+    /**
+     * The size limit for changes that all open watches have read. Watches that resume from an earlier revision read
+     * from the store.
+     */
     private static final long MAX_BYTES = 32 << 20;
 
     private final LogMemory memory;
@@ -25,8 +28,8 @@ final class ChangeLog {
     private int events;
 
     /**
-     * @param start an event that everybody has seen; it stays in front
-     * @param forgotten called after changes were forgotten that watches may have to read
+     * @param start the initial head, an event that all watchers have seen
+     * @param forgotten called after evicting changes that watches may not have read
      */
     ChangeLog(CacheEvent start, LogMemory memory, Runnable forgotten) {
         this.oldest = start;
@@ -35,7 +38,7 @@ final class ChangeLog {
         memory.join(this);
     }
 
-    /** The event before the first change that can be read. */
+    /** Returns the event before the oldest readable change. */
     CacheEvent oldest() {
         return oldest;
     }
@@ -44,15 +47,15 @@ final class ChangeLog {
         return bytes;
     }
 
-    /** Whether a reader who stands at this event has missed some change. */
+    /** Returns whether a change after this event was evicted. */
     boolean hasForgottenAfter(CacheEvent event) {
         return event.sequence() < forgottenUpTo;
     }
 
     /**
-     * Counts an event that is linked to the others already.
+     * Accounts for an event that is already linked into the list.
      *
-     * @param slowest how far the slowest watch has read
+     * @param slowest the position of the slowest watch
      */
     void add(CacheEvent event, long slowest) {
         long dropped = 0;
@@ -70,7 +73,7 @@ final class ChangeLog {
         return bytes > MAX_BYTES || (events > MIN_EVENTS && (events > MAX_EVENTS || now - oldest.nanos() > KEEP_NANOS));
     }
 
-    /** Forgets the oldest changes, of about so many bytes; false when there is nothing left to forget. */
+    /** Evicts about the given number of bytes of the oldest changes. Returns false if there was nothing to evict. */
     boolean forget(long most) {
         long dropped = 0;
         synchronized (this) {
@@ -84,7 +87,7 @@ final class ChangeLog {
         return dropped > 0;
     }
 
-    /** Moves on by one event, which is then the one that everybody has seen. */
+    /** Evicts the oldest change, which becomes the new head. */
     private long drop() {
         CacheEvent next = oldest.next();
         if (next == null) {

@@ -2,7 +2,7 @@ package io.davit.registry.cache;
 
 import org.jspecify.annotations.Nullable;
 
-/** Tells that something changed. What changed does not count: whoever is told looks at all there is. */
+/** Signals that something changed, without saying what. The listener re-reads the whole state. */
 public final class ChangeSignal implements AutoCloseable {
 
     private final ObjectCache cache;
@@ -14,7 +14,7 @@ public final class ChangeSignal implements AutoCloseable {
         this.changed = changed;
     }
 
-    /** What happened until now is known; the next change will be told. A watch that fell behind is begun anew. */
+    /** Acknowledges all changes so far, so that the next one is signaled. Restarts the watch if it fell behind. */
     public void seen() {
         Watcher open = watcher;
         if (open == null || open.isOver()) {
@@ -22,7 +22,7 @@ public final class ChangeSignal implements AutoCloseable {
             return;
         }
         while (open.next() != null) {
-            // read and forgotten
+            // drain the events
         }
     }
 

@@ -7,15 +7,15 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Decides which objects of a cache are kept compressed: those that are written while the cache is large. */
+/** Compresses the objects that are written while a cache is large. */
 final class Compression {
 
-    /** A cache whose objects have no more bytes than this compresses none. */
+    /** The total object size up to which nothing is compressed. */
     static final long THRESHOLD = 8L << 20;
 
     private static final Logger LOG = System.getLogger(Compression.class.getName());
 
-    /** Writers wait for the training, which takes about 30 ms with so many bytes. */
+    /** The size of the dictionary's training sample. Training blocks writers for about 30 ms at this size. */
     private static final int TRAINING_BYTES = 256 * 1024;
 
     private static final int LONGEST_SAMPLE = 8 * 1024;
@@ -25,7 +25,7 @@ final class Compression {
     private long bytes;
     private @Nullable Dictionary dictionary;
 
-    /** Counts an object that enters the cache, and returns the form in which to keep it. */
+    /** Accounts for a new object and returns the form in which to cache it. */
     synchronized CachedObject add(CachedObject object) {
         bytes += object.size();
         if (bytes <= THRESHOLD || !object.isReadable()) {

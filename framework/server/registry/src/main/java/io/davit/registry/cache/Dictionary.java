@@ -13,8 +13,8 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
- * A Zstandard dictionary for the objects of one resource. They repeat each other far more than themselves, so it makes them both smaller and
- * quicker to read. Its native memory is freed when no object needs it any more.
+ * A Zstandard dictionary for the objects of one resource. Most redundancy is between objects, so a dictionary makes
+ * them both smaller and faster to decompress. Its native memory is freed once no object references it.
  */
 final class Dictionary {
 
@@ -40,7 +40,9 @@ final class Dictionary {
         return contexts.writer.compress(plain);
     }
 
-    /** @param size of the bytes that were compressed */
+    /**
+     * @param size the uncompressed size
+     */
     byte[] decompress(byte[] compressed, int size) {
         ZstdDecompressCtx reader = contexts.takeReader();
         try {
@@ -51,7 +53,7 @@ final class Dictionary {
         }
     }
 
-    /** The native state. A context serves one thread at a time. */
+    /** The native contexts, each used by one thread at a time. */
     private static final class Contexts {
 
         private final ZstdDictCompress forWriting;

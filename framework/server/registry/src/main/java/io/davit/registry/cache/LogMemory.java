@@ -6,12 +6,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * What the logs of several caches may take together. Whenever it is too much, the longest ones forget their oldest changes, however young
- * those are: objects of a megabyte, changed often, must not fill the memory.
+ * The memory limit that the change logs of several caches share. When it is exceeded, the largest logs evict their
+ * oldest changes regardless of age, so that frequent updates of large objects cannot fill the heap.
  */
 final class LogMemory {
 
-    /** The logs of this process share a small part of its memory. */
+    /** The process-wide limit, a small fraction of the heap. */
     static final LogMemory OF_PROCESS =
             new LogMemory(Math.max(16L << 20, Runtime.getRuntime().maxMemory() / 8));
 
@@ -33,7 +33,7 @@ final class LogMemory {
         }
     }
 
-    /** Called without the lock of any log. */
+    /** Must be called without holding any log's lock. */
     void add(long bytes) {
         if (used.addAndGet(bytes) > limit) {
             makeRoom();
@@ -44,7 +44,7 @@ final class LogMemory {
         used.addAndGet(-bytes);
     }
 
-    /** Somewhat more than needed, so that not every further change has to do it again. */
+    /** Evicts more than necessary, so that the next changes do not each trigger an eviction. */
     private synchronized void makeRoom() {
         long goal = limit - limit / 8;
         for (long over = used.get() - goal; over > 0; over = used.get() - goal) {

@@ -22,11 +22,11 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All objects under one key prefix, and the log of their latest changes.
+ * The watch cache: all objects under one key prefix, and a log of their recent changes.
  *
- * <p>It is fed by one watch of the store, so it shows revisions in order and without a gap. With an engine of this process a write
- * is in the cache before the writer hears of it; with another one, {@link #await} waits for a revision. Readers take no lock: all they need
- * is one immutable {@link State}.
+ * <p>It is fed by a single watch on the store, so it sees revisions in order and without gaps. With an in-process
+ * engine, a write is in the cache before it is acknowledged; otherwise {@link #await} waits for a revision. Reads are
+ * lock-free and use an immutable {@link State}.
  */
 public final class ObjectCache implements AutoCloseable {
 
@@ -35,10 +35,10 @@ public final class ObjectCache implements AutoCloseable {
     private static final long AWAIT_NANOS = Duration.ofMillis(5).toNanos();
     private static final Duration LONGEST_RESTART = Duration.ofSeconds(5);
 
-    /** How many changes a watch may lag behind, where memory does not end it sooner. */
+    /** The maximum number of changes that a watch may lag behind, unless the memory limit ends it first. */
     private static final long MAX_LAG = 20_000;
 
-    /** What watches that resume from long ago may hold together. */
+    /** The shared memory budget of watches that replay old changes from the store. */
     private static final Budget REPLAYS =
             new Budget(Math.max(16L << 20, Runtime.getRuntime().maxMemory() / 16));
 
@@ -51,10 +51,10 @@ public final class ObjectCache implements AutoCloseable {
     private final Subscription subscription;
     private volatile State state;
 
-    /** The revision of the last restart: no watch goes on from before it. */
+    /** The revision of the last restart. Watches cannot resume from before it. */
     private volatile long restarted;
 
-    /** The revision up to which every change is in the log: what a watcher may tell its reader to have seen. */
+    /** The revision up to which all changes are in the log, and which a watcher may report as its progress. */
     private volatile long logged;
 
     private final ChangeLog log;
@@ -88,23 +88,23 @@ public final class ObjectCache implements AutoCloseable {
         return current().objects().get(key);
     }
 
-    /** How many objects there are whose keys start with {@code under}; quickly told. */
+    /** Counts the objects whose keys start with {@code under}, without scanning them. */
     public int size(String under) {
         SortedObjects objects = current().objects();
         return objects.before(endOf(under)) - objects.before(under);
     }
 
-    /** The newest state of every object whose key starts with {@code under}, in key order, and the revision it shows. */
+    /** Returns the latest state of all objects whose keys start with {@code under}, in key order, with its revision. */
     public Snapshot list(String under) {
         return list(under, null, 0, object -> true);
     }
 
     /**
-     * A part of the newest state.
+     * Returns a page of the latest state.
      *
-     * @param after only keys greater than this one; null for all
-     * @param limit at most so many objects; 0 for no limit
-     * @param wanted which objects to take
+     * @param after the exclusive start key; null to start at the beginning
+     * @param limit the maximum number of objects; 0 for no limit
+     * @param wanted the filter
      */
     public Snapshot list(String under, @Nullable String after, int limit, Predicate<CachedObject> wanted) {
         State now = current();
@@ -116,8 +116,8 @@ public final class ObjectCache implements AutoCloseable {
     }
 
     /**
-     * The state as it was at a revision: from memory while nothing changed since or a list that began there is still being paged
-     * through, else from the store's history.
+     * Returns a page at a revision. It is served from memory if nothing has changed since or a paginated list has
+     * pinned that revision, and otherwise from the store's history.
      */
     public Snapshot listAt(String under, @Nullable String after, int limit, long at, Predicate<CachedObject> wanted) {
         State now = current();
@@ -154,11 +154,11 @@ public final class ObjectCache implements AutoCloseable {
     }
 
     /**
-     * One object as it was at a revision, null when there was none: the newest state while it did not change since, else from the store's
-     * history.
+     * Returns an object at a revision, or null if it did not exist. It is served from memory if it has not changed
+     * since, and otherwise from the store's history.
      *
-     * @throws io.davit.storage.CompactedException when the revision is no longer kept
-     * @throws io.davit.storage.FutureRevisionException when it is yet to come
+     * @throws io.davit.storage.CompactedException if the revision was compacted
+     * @throws io.davit.storage.FutureRevisionException if the revision is in the future
      */
     public @Nullable CachedObject getAt(String key, long at) {
         State now = current();
@@ -169,17 +169,17 @@ public final class ObjectCache implements AutoCloseable {
         return store.get(key, at).map(CachedObject::of).orElse(null);
     }
 
-    /** The newest revision of the whole store that this cache is known to have. */
+    /** Returns the latest store revision that this cache is known to reflect. */
     public long revision() {
         return current().revision();
     }
 
-    /** Grows with every change of an object; tells whether what was derived from the objects is still true. */
+    /** Returns a counter that increases with every change, for invalidating derived data. */
     public long changes() {
         return current().newest().sequence();
     }
 
-    /** Waits until the cache shows a revision; false when the time ran out first. */
+    /** Waits until the cache reaches a revision. Returns false on timeout. */
     public boolean await(long wanted, Duration patience) {
         long deadline = System.nanoTime() + patience.toNanos();
         while (revision() < wanted) {
@@ -192,10 +192,10 @@ public final class ObjectCache implements AutoCloseable {
     }
 
     /**
-     * Starts to follow the changes after a revision.
+     * Starts watching the changes after a revision.
      *
-     * @param wake called, by any thread and without blocking, whenever there may be something new to read
-     * @throws ApiException {@code Expired} when changes after that revision are no longer kept
+     * @param wake called from any thread when new events may be available; must not block
+     * @throws ApiException {@code Expired} if the changes after that revision are no longer retained
      */
     public Watcher watch(long after, Runnable wake) {
         requireSince(after);
@@ -213,7 +213,9 @@ public final class ObjectCache implements AutoCloseable {
         }
     }
 
-    /** The log may move on during the replay. Its events stay linked, so the watcher still starts where the replay ends. */
+    /**
+     * The log may advance during the replay. Its events stay linked, so the watcher still starts where the replay ends.
+     */
     private Watcher place(long from, Runnable wake) {
         Replay older = new Replay(REPLAYS);
         try {
@@ -231,7 +233,7 @@ public final class ObjectCache implements AutoCloseable {
         }
     }
 
-    /** The newest state of some objects, and a watcher that follows from exactly there. */
+    /** Atomically lists the matching objects and starts a watcher at that state. */
     public Start listAndWatch(String under, Predicate<CachedObject> wanted, Runnable wake) {
         long before = restarted;
         State now = current();
@@ -252,20 +254,23 @@ public final class ObjectCache implements AutoCloseable {
         watchers.remove(watcher);
     }
 
-    /** Ends all watches, and lets none go on from before a revision: what they told of looks different now. */
+    /**
+     * Ends all watches and prevents resuming from before a revision, because objects are rendered differently from then
+     * on.
+     */
     public void restart(long revision) {
-        // whoever lists from now on must get a version from which it may watch
+        // later lists must return a resourceVersion from which a watch can start
         await(revision, LONGEST_RESTART);
         restarted = revision;
         endWatches();
     }
 
-    /** Ends all watches, as when the resource ceases to exist. */
+    /** Ends all watches, for example when the resource is removed. */
     private void endWatches() {
         watchers.forEach(Watcher::end);
     }
 
-    /** Ends the watches for which the log no longer has what they have yet to read. */
+    /** Ends the watches whose unread events were evicted from the log. */
     private void endThoseBehind() {
         int ended = 0;
         for (Watcher watcher : watchers) {
@@ -297,7 +302,7 @@ public final class ObjectCache implements AutoCloseable {
         log.close();
     }
 
-    /** What came between the watcher's place and its registration did not wake it. */
+    /** Events between the watcher's start position and its registration have not woken it. */
     private Watcher register(Watcher watcher) {
         watchers.add(watcher);
         if (watcher.hasNext()) {
@@ -306,7 +311,7 @@ public final class ObjectCache implements AutoCloseable {
         return watcher;
     }
 
-    /** The smallest text that is greater than all that start with a prefix. */
+    /** Returns the smallest string that is greater than all strings with the prefix. */
     private static String endOf(String under) {
         return under.substring(0, under.length() - 1) + (char) (under.charAt(under.length() - 1) + 1);
     }
@@ -319,7 +324,7 @@ public final class ObjectCache implements AutoCloseable {
         return state;
     }
 
-    /** Changes from the store, one at a time. */
+    /** Applies changes from the store, one at a time. */
     private final class Feed implements WatchListener {
 
         @Override
@@ -355,7 +360,7 @@ public final class ObjectCache implements AutoCloseable {
             endWatches();
         }
 
-        /** The new state is set before the event is linked, so whoever sees the event can read what it tells of. */
+        /** Publishes the new state before linking the event, so that a reader of the event also sees its state. */
         private CacheEvent apply(Change change) {
             State now = state;
             Entry entry = change.entry();
@@ -384,10 +389,13 @@ public final class ObjectCache implements AutoCloseable {
         }
     }
 
-    /** What there is at one moment: the objects, the event that made them so, and the revision up to which nothing else happened. */
+    /** An immutable snapshot: the objects, the latest event, and the revision up to which nothing else has changed. */
     private record State(SortedObjects objects, CacheEvent newest, long revision) {}
 
-    /** Objects at a revision; {@code more} whether further keys follow, {@code remaining} how many (selectors aside). */
+    /**
+     * A page of objects at a revision. {@code more} is whether further keys follow, and {@code remaining} is their
+     * count, ignoring selectors.
+     */
     public record Snapshot(List<CachedObject> objects, long revision, boolean more, long remaining) {}
 
     /** A state and the watcher that follows it. */

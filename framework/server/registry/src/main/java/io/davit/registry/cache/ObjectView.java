@@ -2,12 +2,10 @@ package io.davit.registry.cache;
 
 import java.util.List;
 
-/**
- * How objects of one resource look through one of its versions. A new view is made when a schema changes.
- */
+/** Renders the objects of a resource in one served version. A schema change creates a new view. */
 public interface ObjectView {
 
-    /** The storage version as it stands. */
+    /** Serves the stored bytes unchanged. */
     ObjectView AS_STORED = new ObjectView() {
         @Override
         public byte[] render(CachedObject object) {
@@ -22,17 +20,17 @@ public interface ObjectView {
 
     byte[] render(CachedObject object);
 
-    /** Whether it always answers the bytes as stored. */
+    /** Returns whether this view always serves the stored bytes. */
     default boolean rendersStored() {
         return false;
     }
 
-    /** The bytes of an object, rendered at most once for the view last used. */
+    /** Renders an object. The result is cached for the most recently used view. */
     default byte[] bytes(CachedObject object) {
         return object.isShownAsStored(this) ? object.json() : object.servedBy(this);
     }
 
-    /** The bytes of several objects, in their order. */
+    /** Renders several objects, preserving their order. */
     default ServedObjects all(List<CachedObject> objects) {
         ServedObjects all = new ServedObjects(objects);
         for (int i = 0; i < objects.size(); i++) {
@@ -47,7 +45,7 @@ public interface ObjectView {
         return all;
     }
 
-    /** Whether somebody else may be asked to render, so that the caller may have to wait. */
+    /** Returns whether rendering may block on a conversion webhook. */
     default boolean waits() {
         return false;
     }

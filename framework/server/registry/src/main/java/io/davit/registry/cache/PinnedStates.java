@@ -6,16 +6,16 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The states of which clients have read a part and will come back for the rest: their next pages need no history. It keeps few, for
- * as long as the store keeps history by default, and only while little has changed since: each holds what was replaced after it. What it
- * has let go is read from the store.
+ * Retains the snapshots of paginated lists in progress, so that later pages need not read the store's history. Each
+ * snapshot retains replaced objects, so only a few are kept, for at most the store's default history window and while
+ * little has changed. Evicted snapshots are read from the store.
  */
 final class PinnedStates {
 
     private static final int MOST = 16;
     private static final long KEEP_NANOS = Duration.ofMinutes(5).toNanos();
 
-    /** How many bytes of replaced objects are held at most. */
+    /** The maximum size of the replaced objects that snapshots retain. */
     private static final long MOST_BYTES =
             Math.max(8L << 20, Runtime.getRuntime().maxMemory() / 16);
 
@@ -31,7 +31,7 @@ final class PinnedStates {
         }
     }
 
-    /** An object of so many bytes has been replaced, or is gone. */
+    /** Records that an object of the given size was replaced or deleted. */
     synchronized void replaced(long bytes) {
         replaced += bytes;
         if (!states.isEmpty()) {
@@ -49,6 +49,8 @@ final class PinnedStates {
         return pinned == null ? null : pinned.objects;
     }
 
-    /** @param replaced how many bytes had ever been replaced before it */
+    /**
+     * @param replaced the cumulative size of replaced objects when the snapshot was pinned
+     */
     private record Pinned(SortedObjects objects, long nanos, long replaced) {}
 }

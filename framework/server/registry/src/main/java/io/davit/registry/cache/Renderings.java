@@ -6,27 +6,29 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What objects look like where their stored bytes cannot be shown as they are, kept as long as there is room: what was not asked for
- * longest goes first. An entry belongs to one state of an object and to one view, so it is never out of date.
+ * A size-bounded LRU cache of objects that cannot be served as their stored bytes. Entries are keyed by object revision
+ * and view, so they are never stale.
  */
 public final class Renderings {
 
     private static final long DEFAULT_BYTES =
             Math.max(8L << 20, Runtime.getRuntime().maxMemory() / 16);
 
-    /** What an entry costs beside its bytes. */
+    /** The memory overhead of an entry. */
     private static final int OVERHEAD = 128;
 
     private final long capacity;
     private final Map<Key, byte[]> entries = new LinkedHashMap<>(64, 0.75f, true);
     private long bytes;
 
-    /** @param capacity how many bytes are kept at most */
+    /**
+     * @param capacity the maximum size in bytes
+     */
     Renderings(long capacity) {
         this.capacity = capacity;
     }
 
-    /** With room for a small part of the memory that this process may use. */
+    /** Creates a cache that is limited to a small fraction of the heap. */
     public static Renderings create() {
         return new Renderings(DEFAULT_BYTES);
     }
@@ -46,11 +48,11 @@ public final class Renderings {
         }
     }
 
-    /** The stored bytes count, too: an entry may be the last to hold a state that has been replaced. */
+    /** Includes the stored bytes, because the entry may hold the last reference to a replaced object. */
     private static long cost(CachedObject object, byte[] rendered) {
         return OVERHEAD + object.size() + rendered.length;
     }
 
-    /** Both are compared as themselves. */
+    /** Both components are compared by identity. */
     private record Key(CachedObject object, ObjectView view) {}
 }

@@ -4,7 +4,10 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
-/** Changes from the store's history that a watch reads before those of the log. Until then they count against a budget. */
+/**
+ * Changes from the store's history that a watch reads before the change log. They count against a memory budget until
+ * they are read.
+ */
 final class Replay implements AutoCloseable {
 
     private final Budget budget;
@@ -14,7 +17,7 @@ final class Replay implements AutoCloseable {
         this.budget = budget;
     }
 
-    /** False when there is no room for it. */
+    /** Returns false if the budget is exhausted. */
     synchronized boolean add(CacheEvent event) {
         if (!budget.take(event.weight())) {
             return false;

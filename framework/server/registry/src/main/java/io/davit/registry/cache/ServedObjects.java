@@ -5,16 +5,20 @@ import java.util.List;
 import java.util.RandomAccess;
 import org.jspecify.annotations.Nullable;
 
-/** The bytes of the objects of a list. Those that are served as stored are decompressed when asked for, so that they are never all in memory. */
+/**
+ * The serialized objects of a list. Objects that are served as stored are decompressed on access, so they are never all
+ * in memory at once.
+ */
 public final class ServedObjects extends AbstractList<byte[]> implements RandomAccess {
 
     private final List<CachedObject> objects;
     private final byte[] @Nullable [] rendered;
 
     /**
-     * All as stored, until {@link #replace} says otherwise.
+     * Serves all objects as stored, unless {@link #replace} is called.
      *
-     * @throws io.davit.storage.StoreException when one cannot be read. This is checked now, before any part of the answer is sent
+     * @throws io.davit.storage.StoreException if an object is unreadable. This is checked eagerly, before the response
+     *     starts
      */
     public ServedObjects(List<CachedObject> objects) {
         objects.forEach(CachedObject::requireReadable);
@@ -22,18 +26,18 @@ public final class ServedObjects extends AbstractList<byte[]> implements RandomA
         this.rendered = new byte[objects.size()][];
     }
 
-    /** Serves other bytes than the stored ones for an object. */
+    /** Replaces the bytes that are served for an object. */
     public void replace(int index, byte[] json) {
         rendered[index] = json;
     }
 
-    /** The length of {@link #get}'s answer, without making it. */
+    /** Returns the length of {@link #get}'s result without decompressing it. */
     public int length(int index) {
         byte[] json = rendered[index];
         return json == null ? objects.get(index).size() : json.length;
     }
 
-    /** Where {@code "metadata":} starts in {@link #get}'s answer, without making it. */
+    /** Returns the offset of {@code "metadata":} in {@link #get}'s result without decompressing it. */
     public int metadataOffset(int index) {
         byte[] json = rendered[index];
         return json == null ? objects.get(index).metadataOffset() : StoredJson.metadataOffset(json);

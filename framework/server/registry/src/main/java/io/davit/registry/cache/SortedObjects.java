@@ -7,10 +7,10 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * States in the order of their keys, never changed: a change makes another map that shares all but a few nodes with this one, so
- * readers need no lock and a list can be kept as it was at a revision.
+ * A persistent map of objects, sorted by key. An update returns a new map that shares all but a few nodes, so readers
+ * need no lock and a snapshot can be retained cheaply.
  *
- * <p>Reading, changing and {@linkplain #before counting} take logarithmic time.
+ * <p>Lookups, updates and {@linkplain #before counting} take logarithmic time.
  */
 final class SortedObjects {
 
@@ -31,7 +31,7 @@ final class SortedObjects {
         this.root = root;
     }
 
-    /** States that are in the order of their keys already. */
+    /** Builds a map from objects that are already sorted by key. */
     static SortedObjects of(List<CachedObject> ordered) {
         List<Node> level = new ArrayList<>();
         for (int from = 0; from < ordered.size(); from += WIDTH) {
@@ -58,13 +58,13 @@ final class SortedObjects {
         return root.get(key);
     }
 
-    /** The same with this state under its key. */
+    /** Returns a copy with the object added or replaced. */
     SortedObjects with(CachedObject object) {
         Node[] made = root.with(object);
         return new SortedObjects(made.length == 1 ? made[0] : Branch.of(made));
     }
 
-    /** The same without a key. */
+    /** Returns a copy without the key. */
     SortedObjects without(String key) {
         Node left = root.without(key);
         while (left instanceof Branch branch && branch.children.length == 1) {
@@ -78,7 +78,7 @@ final class SortedObjects {
         return root.before(key);
     }
 
-    /** Shows the states from a key on (itself included) in order, until one is answered with false. */
+    /** Visits the objects in order from a key (inclusive), until the visitor returns false. */
     void from(String key, Predicate<CachedObject> visitor) {
         root.from(key, visitor);
     }
@@ -92,10 +92,10 @@ final class SortedObjects {
         @Nullable
         CachedObject get(String key);
 
-        /** One node, or two when there are too many for one. */
+        /** Returns one node, or two if it had to be split. */
         Node[] with(CachedObject object);
 
-        /** Null when nothing is left. */
+        /** Returns null if the node becomes empty. */
         @Nullable
         Node without(String key);
 
@@ -103,10 +103,10 @@ final class SortedObjects {
 
         boolean from(String key, Predicate<CachedObject> visitor);
 
-        /** How many children or states it has itself. */
+        /** Returns the number of direct children or objects. */
         int width();
 
-        /** This node and its right neighbour of the same kind in one. */
+        /** Merges this node with its right sibling. */
         Node joined(Node right);
     }
 
@@ -181,7 +181,7 @@ final class SortedObjects {
             return new Leaf(concatenated(objects, ((Leaf) right).objects));
         }
 
-        /** Where the key is; when it is not there, one less than the negative of where it would be. */
+        /** Returns the index of the key, or {@code -(insertion point) - 1} if it is absent. */
         private int find(String key) {
             int low = 0;
             int high = objects.length - 1;
@@ -295,7 +295,7 @@ final class SortedObjects {
             return at >= 0 ? at : Math.max(0, -at - 2);
         }
 
-        /** The children after the one at a place joined a neighbour, when the two have room in one. */
+        /** Merges the child at an index with a sibling if both fit in one node. */
         private static Node[] tidied(Node[] children, int at) {
             for (int left = Math.max(0, at - 1); left <= Math.min(at, children.length - 2); left++) {
                 if (children[left].width() + children[left + 1].width() <= WIDTH) {

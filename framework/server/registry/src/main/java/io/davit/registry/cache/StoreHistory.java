@@ -22,7 +22,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Answers from the history of the store what the cache no longer has, or that a resourceVersion is too old. */
+/**
+ * Reads revisions that the cache no longer has from the store's history, or reports that a resourceVersion is too old.
+ */
 final class StoreHistory {
 
     private static final Logger LOG = System.getLogger(StoreHistory.class.getName());
@@ -35,7 +37,7 @@ final class StoreHistory {
         this.prefix = prefix;
     }
 
-    /** The resource whose objects the keys are of. */
+    /** Returns the resource that the keys belong to. */
     GroupResource resource() {
         String[] parts = prefix.split("/", -1);
         return parts.length == 5 ? new GroupResource(parts[2], parts[3]) : new GroupResource("", parts[2]);
@@ -69,7 +71,7 @@ final class StoreHistory {
         return ApiException.expired("too old resource version: " + asked + " (" + oldest + ")");
     }
 
-    /** Adds the changes after a revision up to another one, which the log no longer has, from the store's history. */
+    /** Adds the changes in a revision range that the change log has evicted, from the store's history. */
     void replay(long after, long upTo, Replay to) {
         CountDownLatch done = new CountDownLatch(1);
         AtomicBoolean full = new AtomicBoolean();

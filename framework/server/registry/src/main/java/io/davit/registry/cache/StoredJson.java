@@ -5,10 +5,10 @@ import java.util.Arrays;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The bytes of an object as they are stored, and as they are served.
+ * Converts between the stored and the served JSON of an object.
  *
- * <p>Stored bytes have {@code apiVersion}, {@code kind} and {@code metadata} first, in this order, and no resourceVersion: the store's
- * revision takes its place. Serving splices it in as the first field of the metadata, without parsing.
+ * <p>Stored JSON starts with {@code apiVersion}, {@code kind} and {@code metadata}, in that order, and has no
+ * resourceVersion. To serve it, the store's revision is spliced in as the first metadata field, without parsing.
  */
 public final class StoredJson {
 
@@ -17,7 +17,7 @@ public final class StoredJson {
 
     private StoredJson() {}
 
-    /** The tree in the order that stored bytes need; the tree itself is changed: no resourceVersion, no selfLink. */
+    /** Returns the tree in storage field order. Removes resourceVersion and selfLink from the argument. */
     public static ObjectNode ordered(ObjectNode object) {
         ObjectNode ordered = object.objectNode();
         for (String first : new String[] {"apiVersion", "kind", "metadata"}) {
@@ -33,7 +33,7 @@ public final class StoredJson {
         return ordered;
     }
 
-    /** Stored bytes with a resourceVersion. */
+    /** Inserts the resourceVersion into stored JSON. */
     public static byte[] withRevision(byte[] stored, long revision) {
         int at = metadataOffset(stored) + METADATA.length;
         boolean empty = stored[at] == '}';
@@ -46,14 +46,14 @@ public final class StoredJson {
         return served;
     }
 
-    /** How long that is which {@link #withRevision} was given, where the metadata have more fields than this one. */
+    /** Returns the length of the JSON before {@link #withRevision}, assuming that the metadata has other fields. */
     public static int lengthWithoutRevision(int servedLength, long revision) {
         return servedLength
                 - "\"resourceVersion\":\"\",".length()
                 - Long.toString(revision).length();
     }
 
-    /** What {@link #withRevision} was given. */
+    /** The inverse of {@link #withRevision}. */
     public static byte[] withoutRevision(byte[] served) {
         int at = metadataOffset(served) + METADATA.length;
         int end = at;
@@ -73,7 +73,7 @@ public final class StoredJson {
         return Arrays.copyOfRange(json, begin, endOf(json, begin));
     }
 
-    /** The same object with no entry in {@code metadata.managedFields}, which are often half of it. */
+    /** Returns the JSON with empty {@code metadata.managedFields}, which often make up half of an object. */
     public static byte[] withEmptyManagedFields(byte[] json) {
         for (int at = metadataOffset(json) + METADATA.length; json[at] != '}'; ) {
             int behind = at + MANAGED_FIELDS.length;
@@ -88,7 +88,7 @@ public final class StoredJson {
         return json;
     }
 
-    /** The position behind the object, array or string that begins here; behind any other byte, the next one. */
+    /** Returns the offset after the object, array or string that starts here, or the next offset for any other byte. */
     private static int endOf(byte[] json, int begin) {
         int end = begin;
         int depth = 0;
@@ -98,7 +98,7 @@ public final class StoredJson {
                 case '}', ']' -> depth--;
                 case '"' -> end = closingQuote(json, end);
                 default -> {
-                    // Nothing else begins or ends anything.
+                    // Other bytes are not delimiters.
                 }
             }
             end++;
@@ -114,7 +114,7 @@ public final class StoredJson {
         return at;
     }
 
-    /** Where {@code "metadata":} starts: what is before it says only apiVersion and kind. */
+    /** Returns the offset of {@code "metadata":}, which only apiVersion and kind precede. */
     public static int metadataOffset(byte[] json) {
         int last = json.length - METADATA.length;
         for (int i = 1; i <= last; i++) {

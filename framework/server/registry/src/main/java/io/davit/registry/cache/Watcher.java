@@ -3,8 +3,9 @@ package io.davit.registry.cache;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A place in the log, for one reader. {@link #next()} is called by one thread at a time. A reader that falls too far behind is
- * {@linkplain #isOver() over}, so that it never holds up writers or fills the memory: its client resumes from where it stood.
+ * One reader's cursor in the change log. {@link #next()} must be called by one thread at a time. A reader that falls
+ * too far behind is {@linkplain #isOver() terminated}, so that it cannot block writers or fill the heap, and its client
+ * resumes from its last resourceVersion.
  */
 public final class Watcher implements AutoCloseable {
 
@@ -16,7 +17,10 @@ public final class Watcher implements AutoCloseable {
     private volatile boolean over;
     private volatile boolean behind;
 
-    /** @param after the revision that the reader knows already; another server may have told it before this one learns of it */
+    /**
+     * @param after the revision that the reader already has, which may come from another server and be ahead of this
+     *     cache
+     */
     Watcher(ObjectCache cache, Replay older, CacheEvent at, long after, Runnable wake) {
         this.cache = cache;
         this.older = older;
@@ -42,28 +46,28 @@ public final class Watcher implements AutoCloseable {
         return event;
     }
 
-    /** The revision up to which everything has been read, when {@link #next()} has just answered null. */
+    /** Returns the revision up to which all changes have been read. Valid right after {@link #next()} returns null. */
     public long revision() {
         long all = cache.logged();
         return Math.max(after, at.next() == null ? all : at.revision());
     }
 
-    /** Whether nothing more will come: the watch was ended or fell behind. */
+    /** Returns whether the watch has terminated, because it was ended or fell behind. */
     public boolean isOver() {
         return over;
     }
 
-    /** Whether it is over for falling behind; what is unread is then lost to this reader. */
+    /** Returns whether the watch terminated because it fell behind, in which case its unread events are lost. */
     public boolean fellBehind() {
         return behind;
     }
 
-    /** Whether {@link #next()} would answer with a change. */
+    /** Returns whether {@link #next()} would return a change. */
     public boolean hasNext() {
         return !older.isEmpty() || at.next() != null;
     }
 
-    /** Whether the unread changes hold no more than about so many bytes. */
+    /** Returns whether the approximate size of the unread changes is within the given limit. */
     public boolean hasAtMost(long bytes) {
         long left = bytes;
         for (CacheEvent event = at.next(); event != null && left >= 0; event = event.next()) {
@@ -77,12 +81,12 @@ public final class Watcher implements AutoCloseable {
         return at;
     }
 
-    /** There is something new to read, or to know. */
+    /** Notifies the reader of new events or a state change. */
     void wake() {
         wake.run();
     }
 
-    /** Ends it for not keeping up; false when it was over before. */
+    /** Terminates the watch for falling behind. Returns false if it had already terminated. */
     boolean fallBehind() {
         if (over) {
             return false;

@@ -1,4 +1,4 @@
-/** What the store holds, in memory as ready-made bytes, with a log of changes that watchers follow. */
+/** The watch cache: serialized objects in memory, and a change log for watchers. */
 @NullMarked
 package io.davit.registry.cache;
 

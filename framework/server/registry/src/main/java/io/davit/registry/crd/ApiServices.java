@@ -27,13 +27,13 @@ import java.util.function.Function;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The APIServices of custom resources: one for each version of a group that some definition serves, as long as there is one, whether or not
- * its names were accepted.
+ * Maintains an APIService for each group version that a CRD serves, whether or not the CRD's names are accepted.
  *
- * <p>Only those with the label {@value #LABEL}{@code =true} are made what they should be, or deleted. Whoever takes the label away keeps
- * the object as it is.
+ * <p>Only APIServices with the label {@value #LABEL}{@code =true} are updated or deleted. Removing the label leaves the
+ * object unmanaged.
  *
- * @see <a href="https://kubernetes.io/docs/concepts/extend-kubernetes/api-extension/apiserver-aggregation/">The aggregation layer</a>
+ * @see <a href="https://kubernetes.io/docs/concepts/extend-kubernetes/api-extension/apiserver-aggregation/">The
+ *     aggregation layer</a>
  */
 final class ApiServices {
 
@@ -44,7 +44,7 @@ final class ApiServices {
     private static final int GROUP_PRIORITY = 1000;
     private static final int VERSION_PRIORITY = 100;
 
-    /** Who is recorded as their writer. */
+    /** The write options, which name the field manager. */
     private static final WriteOptions OPTIONS = WriteOptions.system("kube-apiserver");
 
     private static final Function<ObjectNode, ObjectNode> SPEC = object -> object.withObject("spec");
@@ -66,7 +66,7 @@ final class ApiServices {
         this.changes = new ChangeSignal(found.stored().cache(), changed);
     }
 
-    /** Makes, corrects and deletes, so that there is one for each of these versions. True when something could not be done. */
+    /** Creates, updates and deletes APIServices to match the given versions. Returns true if a retry is needed. */
     boolean keep(Set<GroupVersion> versions) {
         changes.seen();
         Map<String, GroupVersion> missing = new HashMap<>();
@@ -92,7 +92,9 @@ final class ApiServices {
         changes.close();
     }
 
-    /** A write that lost a race has been answered by a change, which makes another step; what is refused is tried again. */
+    /**
+     * Returns whether a write must be retried. A conflict need not be, because the winning write triggers another sync.
+     */
     private static boolean isLeft(String name, Runnable write) {
         try {
             write.run();

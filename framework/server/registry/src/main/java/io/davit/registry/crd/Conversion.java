@@ -4,13 +4,15 @@ import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * How objects of one version of a definition become objects of another.
+ * Converts custom resources between the versions of a CRD.
  *
- * @see <a href="https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definition-versioning/">Versions of custom resources</a>
+ * @see <a
+ *     href="https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definition-versioning/">Versions
+ *     of custom resources</a>
  */
 interface Conversion {
 
-    /** Versions differ in their name alone. */
+    /** The {@code None} strategy: only the apiVersion changes. */
     Conversion SAME_CONTENT = new Conversion() {
         @Override
         public List<ObjectNode> convert(List<ObjectNode> objects, String apiVersion) {
@@ -24,7 +26,7 @@ interface Conversion {
         }
     };
 
-    /** Objects stay in the version they have. */
+    /** Leaves objects in their current version. */
     Conversion NONE = new Conversion() {
         @Override
         public List<ObjectNode> convert(List<ObjectNode> objects, String apiVersion) {
@@ -37,9 +39,9 @@ interface Conversion {
         }
     };
 
-    /** Converts objects that are not of that version yet, in their order; they may be changed. */
+    /** Converts objects that are in other versions, preserving their order. May modify the arguments. */
     List<ObjectNode> convert(List<ObjectNode> objects, String apiVersion);
 
-    /** Whether somebody else is asked, so that it may take its time. */
+    /** Returns whether conversion may block on a webhook. */
     boolean waits();
 }

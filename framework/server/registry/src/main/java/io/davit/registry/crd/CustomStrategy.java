@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The rules of a custom resource: its schema's, and upstream's for generation and status. */
+/** The strategy for custom resources: schema validation, and upstream's rules for generation and status. */
 final class CustomStrategy implements Strategy {
 
     private static final Set<String> BLOCKING = Set.of(
@@ -40,7 +40,7 @@ final class CustomStrategy implements Strategy {
     private final boolean status;
     private final ScaleRules scaleRules;
 
-    /** Made when they are first needed: a definition may be one of many that nobody writes objects of. */
+    /** Compiled lazily, because many CRDs never have objects written. */
     private final Lazy<@Nullable Rules> rules;
 
     CustomStrategy(ResourceDefinition definition, Schema schema, @Nullable ScalePaths scale) {
@@ -101,7 +101,7 @@ final class CustomStrategy implements Strategy {
         }
     }
 
-    /** An object of the wrong form is not what its rules are about. */
+    /** CEL rules are not evaluated for an object that is structurally invalid. */
     private static boolean isBlocked(FieldErrors errors) {
         boolean blocked = errors.causes().stream().anyMatch(cause -> BLOCKING.contains(cause.reason()));
         if (blocked) {
@@ -118,7 +118,7 @@ final class CustomStrategy implements Strategy {
         FinalizerNames.check(object, old, warn);
     }
 
-    /** An object of another kind or version is refused as what it says it is, and nothing else is told of it. */
+    /** Rejects an object of another kind or version under the kind that it declares, without reporting other errors. */
     private void checkType(ObjectNode object) {
         String apiVersion = object.path("apiVersion").asString("");
         String said = object.path("kind").asString("");
@@ -145,7 +145,10 @@ final class CustomStrategy implements Strategy {
         return name.equals("status") && status ? new OfStatus() : null;
     }
 
-    /** What the generation counts changes of: everything but metadata, and but the status where that has a path of its own. */
+    /**
+     * Returns the fields whose changes increment the generation: all except metadata and, if it is a subresource,
+     * status.
+     */
     private ObjectNode content(ObjectNode object) {
         ObjectNode content = Json.object();
         object.properties().forEach(field -> {
@@ -160,7 +163,7 @@ final class CustomStrategy implements Strategy {
         return prefix.endsWith("-") ? prefix.substring(0, prefix.length() - 1) : prefix;
     }
 
-    /** Writes through the status subresource: nothing else changes, of metadata only what upstream lets through. */
+    /** The strategy for the status subresource. It changes only the status and the metadata that upstream allows. */
     private final class OfStatus implements Strategy {
 
         @Override

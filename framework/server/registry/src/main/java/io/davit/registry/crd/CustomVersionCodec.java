@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** A version of a custom resource. Its working form is the served version. */
+/** The codec for one version of a custom resource. Its working form is the served version. */
 final class CustomVersionCodec implements VersionCodec {
 
     private static final Schema NOTHING = Schema.read(Json.object());
@@ -81,7 +81,7 @@ final class CustomVersionCodec implements VersionCodec {
         };
     }
 
-    /** A patch may change even the version; then the schema says nothing, and validation refuses it. */
+    /** If a patch changes the apiVersion, the schema is not applied and validation rejects the object. */
     @Override
     public Decoded decode(ObjectNode tree) {
         ObjectNode object = tree.deepCopy();
@@ -103,7 +103,7 @@ final class CustomVersionCodec implements VersionCodec {
         return false;
     }
 
-    /** Nulls that were applied stay, for validation to judge. */
+    /** Keeps applied nulls, so that validation sees them. */
     @Override
     public Decoded decodeApplied(ObjectNode tree) {
         ObjectNode object = tree.deepCopy();
@@ -143,7 +143,9 @@ final class CustomVersionCodec implements VersionCodec {
         return KindCodec.unrecognized(definition.kind(), "Object '" + what + "' is missing in '" + text + "'", body);
     }
 
-    /** @param known by which it is pruned; null for what is of another kind, which validation refuses */
+    /**
+     * @param known the schema for pruning; null for an object of another kind, which validation rejects
+     */
     private Decoded decoded(ObjectNode object, List<String> earlier, @Nullable Schema known, GroupVersionKind said) {
         List<String> all = new ArrayList<>(earlier);
         metadata(object, all, said);
@@ -159,7 +161,7 @@ final class CustomVersionCodec implements VersionCodec {
         return new Decoded(object, words.warnings(), words.strictError());
     }
 
-    /** Metadata is the same for every kind, so it is read as that of a built-in one. */
+    /** Decodes the metadata like that of a built-in kind, since it is the same for all kinds. */
     private void metadata(ObjectNode object, List<String> problems, GroupVersionKind said) {
         JsonNode sent = object.get("metadata");
         if (sent == null) {
@@ -191,13 +193,13 @@ final class CustomVersionCodec implements VersionCodec {
         return working;
     }
 
-    /** What a write answers is what a read would: the object as it comes back from its stored form. */
+    /** Round-trips the object through its stored form, so that a write returns the same result as a read. */
     @Override
     public ObjectNode answer(ObjectNode working, byte[] stored) {
         return storedToWorking(Json.parseObject(stored));
     }
 
-    /** Reading leaves the metadata alone, so they are not compared. */
+    /** Ignores the metadata, which a read does not change. */
     @Override
     public boolean readsBackUnchanged(ObjectNode working) {
         if (!definition.kind().apiVersion().equals(converter.stored())) {

@@ -11,8 +11,8 @@ import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Stored objects as one version shows them. Objects stored before the schema changed, or in another version, are pruned, defaulted and
- * converted when they are first read; of the others only that they need none of it is remembered.
+ * Renders stored custom resources in one served version. Objects that were stored with an older schema or in another
+ * version are pruned, defaulted and converted on first read. Other objects are only marked as needing no change.
  */
 final class CustomView implements ObjectView {
 

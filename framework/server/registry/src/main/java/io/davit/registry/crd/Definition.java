@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** A CustomResourceDefinition, read. */
+/** A parsed CustomResourceDefinition. */
 final class Definition {
 
     private static final Set<String> VERBS =
@@ -36,7 +36,7 @@ final class Definition {
     private final CachedObject state;
     private final ObjectNode crd;
 
-    /** Each is read once, also where several versions have the same. */
+    /** Versions with identical schemas share one parsed schema. */
     private final Map<ObjectNode, Schema> schemas = new HashMap<>();
 
     Definition(CachedObject state) {
@@ -72,7 +72,7 @@ final class Definition {
         return crd.path("spec").path("scope").asString("").equals("Namespaced");
     }
 
-    /** From the step before it is established, so that who sees it established finds it. */
+    /** Serving starts just before the CRD is established, so a client that sees the condition can use the resource. */
     boolean isServed() {
         return Conditions.isTrue(crd, "NamesAccepted") || Conditions.isTrue(crd, "Established");
     }
@@ -87,7 +87,7 @@ final class Definition {
         return all;
     }
 
-    /** The version in which objects are stored; an accepted definition has exactly one. */
+    /** Returns the storage version. A valid CRD has exactly one. */
     String storageVersion() {
         return versions().stream()
                 .filter(Version::storage)
@@ -97,9 +97,9 @@ final class Definition {
     }
 
     /**
-     * What discovery and endpoints need to know of one version.
+     * Describes one version for discovery and routing.
      *
-     * @param broken whether it can't be served though it has its names
+     * @param broken whether it cannot be served although its names are accepted
      */
     ResourceDefinition resource(Version version, boolean broken) {
         JsonNode names = crd.path("status").path("acceptedNames");
@@ -135,7 +135,7 @@ final class Definition {
         return schemas.computeIfAbsent(version.schema(), SharedSchemas::withoutDescriptions);
     }
 
-    /** Reads the stored bytes each time, and holds nothing else. */
+    /** Returns a supplier that parses the schema from the stored bytes on each call and caches nothing. */
     private static Supplier<Schema> described(CachedObject state, String version) {
         return () -> Schema.read(new Definition(state)
                 .versions().stream()
@@ -145,7 +145,7 @@ final class Definition {
                         .schema());
     }
 
-    /** All versions together, with the way between them. */
+    /** Returns the converter between all versions. */
     VersionConverter conversions(WebhookClient client) {
         Map<String, Schema> byVersion = new HashMap<>();
         versions().forEach(version -> byVersion.put(apiVersion(version.name()), schema(version)));
@@ -158,7 +158,7 @@ final class Definition {
                 asks ? new WebhookConversion(client, conversion.path("webhook")) : Conversion.SAME_CONTENT);
     }
 
-    /** Its objects as they are stored, neither converted nor pruned nor defaulted. */
+    /** Returns a version that serves objects as stored, without conversion, pruning or defaulting. */
     ServedVersion asStored(StoredResource storedResource, Renderings renderings) {
         Version stored = versions().stream()
                 .filter(Version::storage)
@@ -178,7 +178,10 @@ final class Definition {
         return crd.path("spec").path("preserveUnknownFields").asBoolean(false);
     }
 
-    /** Whether its names are its own but it can't be established, since the webhook that converts its objects can't be trusted. */
+    /**
+     * Returns whether the names are accepted but the CRD cannot be established, because its conversion webhook cannot
+     * be trusted.
+     */
     boolean isBroken() {
         return Conditions.isTrue(crd, "NamesAccepted")
                 && Conditions.find(crd, "Established")
@@ -225,7 +228,7 @@ final class Definition {
         return columns;
     }
 
-    /** Says what to use instead where there is something better. */
+    /** Returns the deprecation warning, which recommends a newer version if there is one. */
     private String deprecation(Version version, GroupVersionKind kind) {
         if (!isDeprecated(version)) {
             return "";
@@ -248,7 +251,7 @@ final class Definition {
         return version.json().path("deprecated").asBoolean(false);
     }
 
-    /** The names in a simple path such as {@code .spec.replicas}. */
+    /** Splits a simple JSON path such as {@code .spec.replicas} into field names. */
     private static List<String> path(String jsonPath) {
         String trimmed = jsonPath.startsWith(".") ? jsonPath.substring(1) : jsonPath;
         return trimmed.isEmpty() ? List.of() : List.of(trimmed.split("\\."));

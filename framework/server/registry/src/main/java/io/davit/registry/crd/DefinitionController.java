@@ -40,13 +40,15 @@ import java.util.Set;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The life of CustomResourceDefinitions: names are accepted, the resource is established and served, a changed schema takes effect,
- * its versions have their APIServices, and a deleted definition takes its objects with it.
+ * Manages the lifecycle of CRDs: accepts names, establishes and serves the resource, applies schema changes, registers
+ * APIServices, and deletes the custom resources of a deleted CRD.
  *
- * <p>It follows the definitions' own watch, one step at a time on one thread; each step starts from what is stored, so a step
- * that was lost is made again.
+ * <p>It watches CRDs and syncs on a single thread. Each sync starts from the stored state, so an interrupted one is
+ * simply repeated.
  *
- * @see <a href="https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definitions/">Custom resources</a>
+ * @see <a
+ *     href="https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definitions/">Custom
+ *     resources</a>
  */
 public final class DefinitionController implements AutoCloseable {
 
@@ -57,7 +59,7 @@ public final class DefinitionController implements AutoCloseable {
     static final GroupVersionResource DEFINITIONS =
             new GroupVersionResource("apiextensions.k8s.io", "v1", "customresourcedefinitions");
 
-    /** Who writes the status of definitions. */
+    /** The field manager for the status of CRDs. */
     private static final Manager MANAGER =
             Manager.updater("kube-apiserver", DEFINITIONS.groupVersion().toString(), "status");
 
@@ -68,7 +70,7 @@ public final class DefinitionController implements AutoCloseable {
     private final RetryLoop loop = new RetryLoop("crd-life", this::step, SHORTEST_WAIT, LONGEST_WAIT);
     private final SingleVersion written;
 
-    /** The revisions at which the last steps were made; for the one thread that makes them. */
+    /** The revision at which each CRD was last synced. Confined to the controller thread. */
     private final Map<String, Long> done = new HashMap<>();
 
     private final ChangeSignal changes;
@@ -89,7 +91,7 @@ public final class DefinitionController implements AutoCloseable {
         this.written = new SingleVersion(MANAGER.apiVersion(), own.codec().type(), FieldSet.ofFields("spec"));
     }
 
-    /** What an update of a definition brings along: what is served follows before the update is answered. */
+    /** Returns the hook that updates the served resources before a CRD update is acknowledged. */
     public Hook hook() {
         return new Hook() {
             @Override
@@ -99,12 +101,12 @@ public final class DefinitionController implements AutoCloseable {
         };
     }
 
-    /** Serves what other servers have established by now, without waiting to be told. */
+    /** Serves the CRDs that other servers have established, without waiting for the next sync. */
     public void catchUp() {
         served.refreshIfChanged();
     }
 
-    /** Serves what is established, and follows what changes. */
+    /** Serves the established CRDs and starts watching for changes. */
     public void start() {
         served.refresh();
         loop.wake();
@@ -148,7 +150,7 @@ public final class DefinitionController implements AutoCloseable {
         return again;
     }
 
-    /** What fails for one definition holds up no other. */
+    /** A failure for one CRD does not block the others. */
     private boolean tryToAdvance(String name, Known one, Collection<Known> all) {
         try {
             return advance(one, all);
@@ -158,7 +160,7 @@ public final class DefinitionController implements AutoCloseable {
         }
     }
 
-    /** One step for one definition; true when there is something left to wait for. */
+    /** Syncs one CRD. Returns true if it needs another sync. */
     private boolean advance(Known one, Collection<Known> all) {
         Outline outline = one.outline();
         ObjectNode crd = outline.crd();
@@ -186,7 +188,7 @@ public final class DefinitionController implements AutoCloseable {
         return false;
     }
 
-    /** A resource is established one step after its names were accepted. */
+    /** A CRD is established one sync after its names are accepted. */
     private static Condition establishing(ObjectNode crd, Condition wanted) {
         boolean installing =
                 Conditions.find(crd, "Established").path("reason").asString("").equals("Installing");
@@ -200,7 +202,7 @@ public final class DefinitionController implements AutoCloseable {
         Conditions.set(crd, condition.type(), value, condition.reason(), condition.message(), now());
     }
 
-    /** Deletes the objects of a definition under deletion, and lets it go when none is left. */
+    /** Deletes the custom resources of a terminating CRD, and removes its finalizer when none remain. */
     private boolean cleanUp(Known one) {
         CachedObject state = one.outline().state();
         ObjectNode crd = state.tree();
@@ -246,7 +248,7 @@ public final class DefinitionController implements AutoCloseable {
         return false;
     }
 
-    /** A lost race is settled by the next step, which the other write has caused. */
+    /** A conflict is resolved by the next sync, which the winning write triggers. */
     private void write(CachedObject state, ObjectNode next) {
         ManagedFields.update(state.tree(), next, written, MANAGER, now());
         definitions.store().compareAndSet(state.key(), state.revision(), Json.bytes(StoredJson.ordered(next)));

@@ -18,7 +18,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The rules of CustomResourceDefinition itself. */
+/** The strategy for CustomResourceDefinition objects. */
 public final class DefinitionStrategy implements Strategy, DeletionRules {
 
     private final Clock clock;
@@ -104,7 +104,7 @@ public final class DefinitionStrategy implements Strategy, DeletionRules {
         return name.equals("status") ? new OfStatus() : null;
     }
 
-    /** Writes through the status subresource. */
+    /** The strategy for the status subresource. */
     private final class OfStatus implements Strategy {
 
         @Override
@@ -114,7 +114,7 @@ public final class DefinitionStrategy implements Strategy, DeletionRules {
 
         @Override
         public void prepareForUpdate(ObjectNode object, ObjectNode old) {
-            // upstream lets metadata change here, other than it says and other than for most kinds
+            // upstream allows metadata changes here, contrary to its documentation and unlike most kinds
             object.set("spec", old.path("spec").deepCopy());
         }
 

@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Finalizers should tell whose they are. Custom resources may have others, but whoever adds one is told. */
+/** Warns when a finalizer that is not domain-qualified is added to a custom resource. */
 final class FinalizerNames {
 
     private static final List<String> STANDARD = List.of("orphan", "foregroundDeletion", "kubernetes");

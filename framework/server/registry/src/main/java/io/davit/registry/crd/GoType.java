@@ -2,7 +2,7 @@ package io.davit.registry.crd;
 
 import tools.jackson.databind.JsonNode;
 
-/** What JSON values are in Go, as upstream's messages say it. */
+/** The Go type names of JSON values, as used in upstream's messages. */
 final class GoType {
 
     private GoType() {}

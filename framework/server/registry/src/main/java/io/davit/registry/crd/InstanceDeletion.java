@@ -17,7 +17,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Deletes the objects of a CustomResourceDefinition that is being deleted. For one thread. */
+/** Deletes the custom resources of a terminating CRD. Not thread-safe. */
 final class InstanceDeletion {
 
     private final Deleter deleter;
@@ -25,14 +25,16 @@ final class InstanceDeletion {
     private final Runnable wake;
     private final List<Watcher> watchers = new ArrayList<>();
 
-    /** @param wake called when an object has changed, and may be gone */
+    /**
+     * @param wake called when a custom resource changes or is deleted
+     */
     InstanceDeletion(Deleter deleter, ServedDefinitions definitions, Runnable wake) {
         this.deleter = deleter;
         this.definitions = definitions;
         this.wake = wake;
     }
 
-    /** Ends the waiting that {@link #deleteAll} has begun. */
+    /** Stops the watch that {@link #deleteAll} started. */
     void stopWaiting() {
         watchers.forEach(Watcher::close);
         watchers.clear();

@@ -3,7 +3,7 @@ package io.davit.registry.crd;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** A value that is made once, when it is first asked for. */
+/** A lazily initialized value. */
 final class Lazy<T extends @Nullable Object> {
 
     private final Supplier<T> maker;

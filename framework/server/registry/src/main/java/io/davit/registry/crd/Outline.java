@@ -13,11 +13,11 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * One state of a definition without its schemas, which are most of it: enough to decide about names and conditions, and to tell
- * whether something changed, without reading all definitions again and again.
+ * A CRD revision without its schemas, which make up most of its size. It suffices for computing names and conditions
+ * and for detecting changes, without reparsing all CRDs.
  *
- * @param state the whole definition
- * @param crd the definition, with the parts that decisions ask for; not to be changed
+ * @param state the complete CRD
+ * @param crd the CRD without its schemas; must not be modified
  */
 record Outline(CachedObject state, ObjectNode crd) {
 
@@ -52,7 +52,7 @@ record Outline(CachedObject state, ObjectNode crd) {
         return group().equals(other.group());
     }
 
-    /** The versions of its group that it serves, or will. */
+    /** Returns the group versions that the CRD serves or will serve. */
     Set<GroupVersion> served() {
         Set<GroupVersion> served = new LinkedHashSet<>();
         for (JsonNode version : crd.path("spec").path("versions")) {
@@ -67,12 +67,12 @@ record Outline(CachedObject state, ObjectNode crd) {
         return Meta.of(crd).isTerminating();
     }
 
-    /** Whether nothing but a change of the definition itself can make a step necessary. */
+    /** Returns whether no sync is needed until the CRD itself changes. */
     boolean isSettled() {
         return !isTerminating() && Conditions.isTrue(crd, "NamesAccepted") && isEstablished();
     }
 
-    /** Whether nothing about what is served may differ from another state of the same definition. */
+    /** Returns whether another revision of the CRD is served identically. */
     boolean servesAs(Outline other) {
         return Meta.of(crd).generation() == Meta.of(other.crd).generation()
                 && acceptedNames().equals(other.acceptedNames())

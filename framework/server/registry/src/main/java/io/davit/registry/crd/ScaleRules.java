@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** What the scale subresource is made of must fit into one: whole numbers that are not negative, and a text. */
+/** Validates the fields of the scale subresource: replicas must be non-negative integers, and the selector a string. */
 final class ScaleRules {
 
     private final @Nullable ScalePaths paths;
@@ -75,7 +75,7 @@ final class ScaleRules {
         return FieldPath.of("." + String.join(".", path));
     }
 
-    /** In upstream's words. */
+    /** Returns upstream's error message. */
     private static String wrongType(List<String> path, JsonNode value, String expected) {
         return "." + String.join(".", path) + " accessor error: " + shown(value) + " is of the type " + GoType.of(value)
                 + ", expected " + expected;

@@ -30,7 +30,7 @@ final class ServedDefinitions {
     private final Renderings renderings = Renderings.create();
     private volatile Map<String, Known> known = Map.of();
 
-    /** How many changes there had been at the last refresh. */
+    /** The cache's change count at the last refresh. */
     private volatile long changesSeen = -1;
 
     ServedDefinitions(Store store, Catalog catalog, StoredResource definitions, WebhookClient webhooks) {
@@ -40,19 +40,19 @@ final class ServedDefinitions {
         this.webhooks = webhooks;
     }
 
-    /** By name, as of the last {@link #refresh}. */
+    /** Returns the CRDs by name, as of the last {@link #refresh}. */
     Map<String, Known> all() {
         return known;
     }
 
-    /** Updates the catalog if a definition has changed since the last refresh. */
+    /** Updates the catalog if a CRD has changed since the last refresh. */
     void refreshIfChanged() {
         if (definitions.cache().changes() != changesSeen) {
             refresh();
         }
     }
 
-    /** Updates the catalog from the stored definitions. */
+    /** Updates the catalog from the stored CRDs. */
     synchronized void refresh() {
         long changes = definitions.cache().changes();
         Map<String, Known> now = new HashMap<>();
@@ -79,7 +79,7 @@ final class ServedDefinitions {
         }
         changesSeen = changes;
         left.forEach(storedResource -> storedResource.closeAfter(stored.revision()));
-        // whoever watches objects of a definition under deletion sees them go
+        // watches of a terminating CRD stay open to see its objects being deleted
         known.values().stream()
                 .filter(each -> !each.outline.isTerminating())
                 .filter(each -> each.served.stream().anyMatch(come::contains)
@@ -88,7 +88,7 @@ final class ServedDefinitions {
                 .forEach(Known::restart);
     }
 
-    /** Reads what is new or has changed. What is served stays the same as long as nothing about it changed. */
+    /** Parses a new or changed CRD. The served versions are reused if the change does not affect them. */
     private Known read(CachedObject state, @Nullable Known before) {
         Outline outline = Outline.of(state, state.tree());
         if (before == null || !before.outline.uid().equals(outline.uid())) {
@@ -108,7 +108,7 @@ final class ServedDefinitions {
         return new Known(outline, storedResource, served(definition, storedResource, broken));
     }
 
-    /** A broken definition has its paths, but they allow nothing. */
+    /** A broken CRD has routes, but they allow no verbs. */
     private List<ServedVersion> served(Definition definition, StoredResource storedResource, boolean broken) {
         VersionConverter converter = definition.conversions(webhooks);
         List<ServedVersion> all = new ArrayList<>();
@@ -144,7 +144,7 @@ final class ServedDefinitions {
                 store, new GroupResource(definition.group(), definition.plural()), prefix, definition.namespaced());
     }
 
-    /** The version in which the objects of a definition are stored, with the definition as it is now. */
+    /** Returns the storage version of a CRD's current revision. */
     ServedVersion asStored(Known one, StoredResource storedResource) {
         return new Definition(one.outline.state()).asStored(storedResource, renderings);
     }
@@ -154,14 +154,14 @@ final class ServedDefinitions {
     }
 
     /**
-     * A definition as it was last read.
+     * A CRD as of the last refresh.
      *
-     * @param storedResource where its objects are; null for one that was never served
+     * @param storedResource the storage of its objects; null if it was never served
      * @param served the versions that are served
      */
     record Known(Outline outline, @Nullable StoredResource storedResource, List<ServedVersion> served) {
 
-        /** Whoever watches must list again: the objects it has lack the defaults of the new schema. */
+        /** Forces watchers to relist, because their objects lack the new schema's defaults. */
         void restart() {
             if (storedResource != null) {
                 storedResource.restart(outline.state().revision());

@@ -11,12 +11,12 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Schemas as requests need them: without descriptions, which are most of their text. Equal parts are then common, such as a string field or a whole pod
- * template, and all definitions share one schema for each.
+ * Interns schemas for request handling, without their descriptions, which make up most of their size. Identical
+ * subschemas, from a string field to a whole pod template, are then shared by all CRDs.
  */
 final class SharedSchemas {
 
-    /** By their source, which they keep alive. */
+    /** Keyed by source JSON, to which each schema holds a strong reference. */
     private static final Map<JsonNode, WeakReference<Schema>> KNOWN = new WeakHashMap<>();
 
     private SharedSchemas() {}
@@ -38,7 +38,7 @@ final class SharedSchemas {
         return shared(plain, parts);
     }
 
-    /** The shared JSON of a part, whose schema is added to {@code parts}. */
+    /** Returns the interned JSON of a subschema, and adds its schema to {@code parts}. */
     private static JsonNode part(JsonNode value, Map<JsonNode, Schema> parts) {
         if (!(value instanceof ObjectNode json)) {
             return value;
@@ -55,7 +55,7 @@ final class SharedSchemas {
             return known;
         }
         Schema schema = Schema.read(json, part -> Objects.requireNonNull(parts.get(part)));
-        KNOWN.remove(json); // put alone would keep the old key, which is about to go
+        KNOWN.remove(json); // put alone would keep the old key, which is about to be garbage-collected
         KNOWN.put(json, new WeakReference<>(schema));
         return schema;
     }

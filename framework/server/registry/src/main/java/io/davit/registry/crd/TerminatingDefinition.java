@@ -14,7 +14,7 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.WeakHashMap;
 
-/** No new objects of a resource whose definition is being deleted. */
+/** Rejects creating custom resources while their CRD is terminating. */
 public final class TerminatingDefinition implements AdmissionPlugin {
 
     private static final GroupVersionResource DEFINITIONS =
@@ -22,7 +22,7 @@ public final class TerminatingDefinition implements AdmissionPlugin {
 
     private final StoredResource definitions;
 
-    /** What is known of definitions in their present state, which are too large to be read for each new object. */
+    /** Cached per CRD revision, because CRDs are too large to parse for each create. */
     private final Map<CachedObject, Boolean> terminating = Collections.synchronizedMap(new WeakHashMap<>());
 
     public TerminatingDefinition(Catalog catalog) {

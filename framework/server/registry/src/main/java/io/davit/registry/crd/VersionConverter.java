@@ -10,12 +10,12 @@ import java.util.Map;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * All versions of one definition, and the way of objects between what is stored and what is served. What changes in them is up to a {@link
- * Conversion}, such as {@link WebhookConversion}.
+ * Converts custom resources between the stored and served versions of a CRD. Changes to their content are delegated to
+ * a {@link Conversion}, such as {@link WebhookConversion}.
  *
- * @param schemas by apiVersion, of versions that are not served, too
- * @param stored the apiVersion that objects are written in; what was stored before may be in others
- * @param prunes whether fields that no schema names are dropped
+ * @param schemas the schemas by apiVersion, including versions that are not served
+ * @param stored the current storage apiVersion; older objects may be stored in others
+ * @param prunes whether unknown fields are pruned
  */
 record VersionConverter(Map<String, Schema> schemas, String stored, boolean prunes, Conversion conversion) {
 
@@ -25,7 +25,10 @@ record VersionConverter(Map<String, Schema> schemas, String stored, boolean prun
         return schemas.getOrDefault(apiVersion, NOTHING);
     }
 
-    /** Objects as they were stored in a served version. The version they come from prunes and gives defaults; the other only prunes. */
+    /**
+     * Converts stored objects to a served version. They are pruned and defaulted in the source version, and only pruned
+     * in the target version.
+     */
     List<ObjectNode> fromStored(List<ObjectNode> objects, String apiVersion) {
         for (ObjectNode object : objects) {
             Schema known = schemas.get(apiVersion(object));
@@ -41,7 +44,7 @@ record VersionConverter(Map<String, Schema> schemas, String stored, boolean prun
         return convert(List.of(object), stored).getFirst();
     }
 
-    /** An object in another version, with all that it has: nothing is pruned, and nothing gets a default. */
+    /** Converts an object to another version, without pruning or defaulting. */
     ObjectNode inVersion(ObjectNode object, String apiVersion) {
         return apiVersion(object).equals(apiVersion)
                 ? object

@@ -24,10 +24,11 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Conversion by a webhook, which is asked with a {@code ConversionReview}. It may change everything but the metadata, and of that the
- * labels and annotations. An answer that is not in order is an error of the server that names the webhook's fault.
+ * Converts objects by sending a {@code ConversionReview} to a webhook. The webhook may not change metadata other than
+ * labels and annotations. An invalid response causes an internal error that describes the problem.
  *
- * @see <a href="https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definition-versioning/#webhook-request-and-response">ConversionReview</a>
+ * @see <a
+ *     href="https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definition-versioning/#webhook-request-and-response">ConversionReview</a>
  */
 final class WebhookConversion implements Conversion {
 
@@ -83,7 +84,7 @@ final class WebhookConversion implements Conversion {
         return new ApiException(Reason.UNKNOWN, message);
     }
 
-    /** One question and the reading of its answer. */
+    /** One webhook call and the validation of its response. */
     private record Call(List<ObjectNode> objects, String apiVersion) {
 
         ObjectNode review(String version, String uid) {
@@ -96,7 +97,7 @@ final class WebhookConversion implements Conversion {
             return review;
         }
 
-        /** The objects of an answer that says it succeeded. Only the older version lets the envelope be anything. */
+        /** Returns the objects of a successful response. The envelope is not validated for v1beta1. */
         JsonNode converted(ObjectNode answer, String version, String uid) {
             JsonNode response = answer.path("response");
             if (version.equals("v1")) {
@@ -190,7 +191,9 @@ final class WebhookConversion implements Conversion {
         return (named.isEmpty() ? "/" : named) + ", Kind=" + object.path("kind").asString("");
     }
 
-    /** Gives the converted object the metadata it had, with the labels and annotations it now has. Answers what is wrong with those. */
+    /**
+     * Restores the original metadata, keeping the converted labels and annotations. Returns their validation errors.
+     */
     private static @Nullable String restoreMetadata(ObjectNode original, ObjectNode converted) {
         JsonNode answered = converted.get("metadata");
         if (answered == null) {

@@ -1,4 +1,4 @@
-/** Custom resources: from a CustomResourceDefinition to a served resource, and the definition's life. */
+/** Serves custom resources and manages the lifecycle of CRDs. */
 @NullMarked
 package io.davit.registry.crd;
 

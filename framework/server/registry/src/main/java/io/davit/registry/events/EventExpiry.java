@@ -19,11 +19,12 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Deletes Events some time after they were last written.
+ * Deletes Events when their TTL, measured from the last write, expires.
  *
- * <p>Those of a store that was never opened with an expiry stay as long as if they had been written when it first was.
+ * <p>Events that predate the first start with a TTL are treated as written at that start.
  *
- * @see <a href="https://kubernetes.io/docs/reference/command-line-tools-reference/kube-apiserver/">kube-apiserver, {@code --event-ttl}</a>
+ * @see <a href="https://kubernetes.io/docs/reference/command-line-tools-reference/kube-apiserver/">kube-apiserver,
+ *     {@code --event-ttl}</a>
  */
 public final class EventExpiry implements AutoCloseable {
 
@@ -33,7 +34,7 @@ public final class EventExpiry implements AutoCloseable {
     private static final GroupVersionResource EVENTS = new GroupVersionResource("", "v1", "events");
     private static final Duration LONGEST_PAUSE = Duration.ofMinutes(1);
 
-    /** After a start, which has other things to do. */
+    /** Delays the first sweep, to keep it out of startup. */
     private static final Duration FIRST_PAUSE = Duration.ofSeconds(5);
 
     private final StoredResource events;
@@ -43,12 +44,12 @@ public final class EventExpiry implements AutoCloseable {
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().name("event-expiry").daemon().factory());
 
-    /** What was there the last time, by key; for one sweep at a time. */
+    /** The Events seen in the previous sweep, by key. Used by one sweep at a time. */
     private Map<String, Seen> seen = new HashMap<>();
 
     private boolean swept;
 
-    /** A state of an Event, and when it was written at the latest. */
+    /** A revision of an Event, and the latest time at which it can have been written. */
     private record Seen(long revision, Instant written) {}
 
     private EventExpiry(Store store, Catalog catalog, Duration keep, Clock clock) {
@@ -59,7 +60,9 @@ public final class EventExpiry implements AutoCloseable {
         this.first = FirstStart.of(store, clock.instant());
     }
 
-    /** @param keep from an Event's last write on; zero keeps them for ever */
+    /**
+     * @param keep the TTL after an Event's last write; zero disables expiry
+     */
     public static EventExpiry start(Store store, Catalog catalog, Duration keep, Clock clock) {
         EventExpiry expiry = new EventExpiry(store, catalog, keep, clock);
         if (!keep.isZero()) {
@@ -96,7 +99,7 @@ public final class EventExpiry implements AutoCloseable {
             if (state.written.plus(keep).isAfter(now)) {
                 present.put(event.key(), state);
             } else {
-                // one that was written meanwhile stays
+                // an Event that was updated concurrently is kept
                 events.store().compareAndSet(event.key(), event.revision(), null);
             }
         }
@@ -104,7 +107,7 @@ public final class EventExpiry implements AutoCloseable {
         swept = true;
     }
 
-    /** Of an Event from before this process, as far as it tells. */
+    /** Estimates the write time of an Event that predates this process from its timestamps. */
     private Instant written(CachedObject event, Instant now) {
         return event.revision() <= first.revision() ? first.time() : EventTimes.last(event.tree(), now);
     }

@@ -7,7 +7,7 @@ import java.util.List;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The times in an Event. */
+/** Reads the timestamps of an Event. */
 final class EventTimes {
 
     private static final List<String> PLACES = List.of(
@@ -21,7 +21,9 @@ final class EventTimes {
 
     private EventTimes() {}
 
-    /** The last time that is not yet to come: nobody keeps an Event for ever by dating it ahead. */
+    /**
+     * Returns the latest timestamp that is not in the future, so that postdating an Event cannot prevent its expiry.
+     */
     static Instant last(ObjectNode event, Instant now) {
         Instant last = Instant.EPOCH;
         for (String place : PLACES) {

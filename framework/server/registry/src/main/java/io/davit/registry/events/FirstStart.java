@@ -7,15 +7,15 @@ import java.time.Instant;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * When Events of a store began to expire.
+ * The time at which Event expiry was first enabled for a store.
  *
- * @param revision what was written up to here did not expire then
+ * @param revision the last revision that was written before then
  */
 record FirstStart(Instant time, long revision) {
 
     private static final String KEY = "/registry/davit/events-expire";
 
-    /** Notes it in the store, where that has no note yet. */
+    /** Reads the record from the store, creating it if it is missing. */
     static FirstStart of(Store store, Instant now) {
         if (store.get(KEY).isEmpty()) {
             store.compareAndSet(KEY, 0, Json.bytes(Json.object().put("since", now.toString())));

@@ -1,4 +1,4 @@
-/** The end of Events, which nobody deletes. */
+/** Deletes expired Events. */
 @NullMarked
 package io.davit.registry.events;
 

@@ -8,7 +8,7 @@ import io.davit.registry.request.Caller;
 import io.davit.registry.resource.Catalog;
 import java.util.List;
 
-/** Asks an application's step in its turn. */
+/** Adapts an application's {@link AdmissionStep} to an admission plugin. */
 public final class AddedStep implements AdmissionPlugin {
 
     private final AdmissionStep step;
@@ -21,7 +21,9 @@ public final class AddedStep implements AdmissionPlugin {
         this.authorizer = authorizer;
     }
 
-    /** @param first whether those are wanted that come before the built-in steps, or the others */
+    /**
+     * @param first whether to return the steps that run before the built-in plugins, or those that run after them
+     */
     public static List<AdmissionPlugin> all(
             List<AdmissionStep> steps, boolean first, Catalog catalog, Authorizer authorizer) {
         return steps.stream()
@@ -56,7 +58,7 @@ public final class AddedStep implements AdmissionPlugin {
         return new AdmissionRequest(attributes, new AdmittedRequest(attributes, catalog, authorizer));
     }
 
-    /** What the server writes by itself is nobody's to refuse: it could not start otherwise. */
+    /** The server's own writes are exempt, because rejecting them would prevent startup. */
     private boolean isAsked(Attributes attributes, AdmissionRequest request) {
         return !attributes.caller().equals(Caller.SYSTEM) && step.concerns(request);
     }

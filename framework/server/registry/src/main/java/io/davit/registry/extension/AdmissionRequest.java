@@ -11,7 +11,7 @@ import io.davit.registry.request.Caller;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
-/** A write, as an {@link AdmissionStep} sees it. Objects are in the version of the request. */
+/** A write request, as passed to an {@link AdmissionStep}. Objects are in the request's API version. */
 public final class AdmissionRequest {
 
     private final Attributes attributes;
@@ -33,37 +33,40 @@ public final class AdmissionRequest {
         return version.resource();
     }
 
-    /** Whether it is about a resource, in whichever version: {@code isAbout("apps", "deployments")}, {@code isAbout("", "pods")}. */
+    /**
+     * Returns whether the request targets a resource, in any version: {@code isAbout("apps", "deployments")}, {@code
+     * isAbout("", "pods")}.
+     */
     public boolean isAbout(String group, String resource) {
         return resource().group().equals(group) && resource().resource().equals(resource);
     }
 
-    /** Such as {@code scale}; empty for the object itself. */
+    /** Returns the subresource, such as {@code scale}; empty for the main resource. */
     public String subresource() {
         return seen.subresource();
     }
 
-    /** Empty for what is in no namespace. */
+    /** Returns the namespace; empty for cluster-scoped objects. */
     public String namespace() {
         return seen.namespace();
     }
 
-    /** Empty while the name is not made yet, and when a whole collection is deleted. */
+    /** Returns the name; empty if it has not been generated yet, and for a deletecollection. */
     public String name() {
         return seen.name();
     }
 
-    /** Who makes the request. */
+    /** Returns the requesting user. */
     public Caller user() {
         return attributes.caller();
     }
 
-    /** Whether nothing will be stored: then a step leaves no traces elsewhere. */
+    /** Returns whether this is a dry run, in which case a step must have no side effects. */
     public boolean dryRun() {
         return seen.dryRun();
     }
 
-    /** The object as it is going to be; of a deletion, as it was. */
+    /** Returns the new object, or for a delete the existing one. */
     public ObjectNode object() {
         ObjectNode object = seen.object(version);
         if (object == null) {
@@ -76,22 +79,22 @@ public final class AdmissionRequest {
         return object;
     }
 
-    /** The object before; null for a creation. */
+    /** Returns the existing object, or null for a create. */
     public @Nullable ObjectNode oldObject() {
         return seen.oldObject(version);
     }
 
-    /** Shows the client a warning, as kubectl prints it. */
+    /** Sends a warning to the client, which kubectl prints. */
     public void warn(String text) {
         attributes.warn().accept(text);
     }
 
-    /** To be thrown: the client gets a 403 that names the object and the reason. */
+    /** Returns an exception to throw. The client gets a 403 that names the object and the reason. */
     public ApiException refusal(String reason) {
         return attributes.forbidden(reason);
     }
 
-    /** Gives later steps what this one has changed. */
+    /** Makes this step's changes visible to later steps. */
     void keepChanges() {
         ObjectNode object = asItCame == null ? null : seen.object(version);
         if (object != null && !object.equals(asItCame)) {

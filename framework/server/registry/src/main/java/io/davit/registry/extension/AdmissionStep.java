@@ -3,7 +3,7 @@ package io.davit.registry.extension;
 import io.davit.registry.admission.Operation;
 
 /**
- * An application's own step of admission: it may change what is written, or refuse it.
+ * A custom admission plugin, which may mutate or reject writes.
  *
  * <pre>{@code
  * final class TeamLabel implements AdmissionStep {
@@ -12,39 +12,45 @@ import io.davit.registry.admission.Operation;
  *     public void validate(AdmissionRequest request) {
  *         if (request.isAbout("apps", "deployments")
  *                 && !Meta.of(request.object()).labels().containsKey("team")) {
- *             throw request.refusal("it needs the label team, which says whom to call at night");
+ *             throw request.refusal("the team label is required");
  *         }
  *     }
  * }
  * }</pre>
  *
- * <p>Steps are called by many threads at once, and more than once for a request when another writer was faster. What the server writes by
- * itself is not shown to them.
+ * <p>Steps must be thread-safe, and are called again if a write is retried after a conflict. They are not called for
+ * the server's own writes.
  */
 public interface AdmissionStep {
 
-    /** Its name in metrics. */
+    /** Returns the step's name in metrics. */
     default String name() {
         return getClass().getSimpleName();
     }
 
-    /** Whether it comes before the built-in steps, rather than after them and after webhooks. */
+    /** Returns whether the step runs before the built-in plugins, rather than after the plugins and webhooks. */
     default boolean isFirst() {
         return false;
     }
 
     /**
-     * Whether the step is asked about a request. By default it is asked when objects are created and changed, but not when they are
-     * deleted, and not about subresources such as {@code status} and {@code scale}.
+     * Returns whether the step handles a request. By default it handles creates and updates, but not deletes or
+     * subresources such as {@code status} and {@code scale}.
      */
     default boolean concerns(AdmissionRequest request) {
         return request.subresource().isEmpty()
                 && (request.operation() == Operation.CREATE || request.operation() == Operation.UPDATE);
     }
 
-    /** May change the object in place, or throw a {@linkplain AdmissionRequest#refusal refusal}. It is validated afterwards. */
+    /**
+     * Mutates the object in place, or {@linkplain AdmissionRequest#refusal rejects} it. The object is validated
+     * afterwards.
+     */
     default void mutate(AdmissionRequest request) {}
 
-    /** May throw a {@linkplain AdmissionRequest#refusal refusal} of the object that is going to be stored. Changes are lost. */
+    /**
+     * Validates the final object, and may {@linkplain AdmissionRequest#refusal reject} it. Changes to the object are
+     * discarded.
+     */
     default void validate(AdmissionRequest request) {}
 }

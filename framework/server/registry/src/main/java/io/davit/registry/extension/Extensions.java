@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * An application's own parts of a registry.
+ * An application's extensions to the registry.
  *
- * @param authorizer is given the authorizer that decides by the stored roles, and about nodes by their pods, and returns the one to ask
- * @param steps of admission, in their order
- * @param images says which images may run, where the plugin {@code ImagePolicyWebhook} is on
- * @param settings of other plugins
+ * @param authorizer receives the Node and RBAC authorizer, and returns the authorizer to use
+ * @param steps the admission steps, in order
+ * @param images the backend of the {@code ImagePolicyWebhook} plugin, if that is enabled
+ * @param settings the configuration of the other plugins
  */
 public record Extensions(
         Function<NodeAuthorizer, Authorizer> authorizer,

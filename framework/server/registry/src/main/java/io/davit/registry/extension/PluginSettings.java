@@ -10,7 +10,7 @@ import java.util.List;
 /**
  * The settings of built-in admission plugins.
  *
- * @param limited what nobody may use without a quota
+ * @param limited the resources that require a covering quota
  */
 public record PluginSettings(
         PodSecuritySettings podSecurity,

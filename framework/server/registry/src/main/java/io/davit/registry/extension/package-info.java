@@ -1,4 +1,4 @@
-/** What an application replaces in the registry or adds to it. */
+/** Extension points for applications that embed the registry. */
 @NullMarked
 package io.davit.registry.extension;
 

@@ -23,7 +23,7 @@ public final class Conditions {
         return Json.object();
     }
 
-    /** Writes a condition; its time moves only when its status changes. */
+    /** Sets a condition. Its transition time changes only if its status does. */
     public static void set(ObjectNode object, String type, boolean value, String reason, String message, String now) {
         ObjectNode status = object.get("status") instanceof ObjectNode present ? present : object.putObject("status");
         ArrayNode conditions =

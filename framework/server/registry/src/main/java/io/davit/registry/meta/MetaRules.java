@@ -19,13 +19,13 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What the metadata of any object must be.
+ * Validates the metadata of any object.
  *
  * @see <a href="https://kubernetes.io/docs/concepts/overview/working-with-objects/">Objects in Kubernetes</a>
  */
 public final class MetaRules {
 
-    /** All annotations of an object together, in bytes. */
+    /** The maximum total size of an object's annotations, in bytes. */
     private static final int ANNOTATIONS_MAX = 256 * 1024;
 
     private static final FieldPath METADATA = FieldPath.of("metadata");
@@ -72,8 +72,8 @@ public final class MetaRules {
     }
 
     /**
-     * What has changed and may not have. The API checks the metadata of an update more than once, for the object and for its kind,
-     * and tells every time: only the message joins equal texts.
+     * Validates the immutable fields of an update. Like upstream, it validates metadata both generically and per kind,
+     * so causes may be duplicated; only the message removes duplicates.
      */
     public static void validateUpdate(
             ObjectNode object, ObjectNode old, ResourceDefinition definition, Strategy strategy, FieldErrors errors) {
@@ -114,7 +114,7 @@ public final class MetaRules {
         validateFinalizers(meta, errors);
     }
 
-    /** Managers that cannot be read never come so far: names can still be too long. */
+    /** Unparseable managed fields never reach validation, but manager names can still be too long. */
     private static void validateManagers(JsonNode managers, FieldErrors errors) {
         int at = 0;
         for (JsonNode manager : managers) {
@@ -164,7 +164,7 @@ public final class MetaRules {
         validateTexts(meta, errors);
     }
 
-    /** Labels anywhere: keys are qualified names, values are short and plain. */
+    /** Validates label keys and values. */
     public static void validateLabels(Map<String, String> labels, FieldPath path, FieldErrors errors) {
         labels.forEach((key, value) -> {
             Labels.key(key).forEach(problem -> errors.invalid(path, key, problem));
@@ -172,7 +172,7 @@ public final class MetaRules {
         });
     }
 
-    /** Annotations anywhere: keys are qualified names, and all together are not too long. */
+    /** Validates annotation keys and the total size of the annotations. */
     public static void validateAnnotations(Map<String, String> annotations, FieldPath path, FieldErrors errors) {
         long size = 0;
         for (Map.Entry<String, String> each : annotations.entrySet()) {
@@ -235,7 +235,7 @@ public final class MetaRules {
         }
     }
 
-    /** Finalizers of built-in kinds have a domain, or are one of a few. */
+    /** Finalizers of built-in kinds must be domain-qualified or standard finalizers. */
     private static void validateKnownFinalizers(Meta meta, FieldErrors errors) {
         List<String> finalizers = meta.finalizers();
         for (int i = 0; i < finalizers.size(); i++) {

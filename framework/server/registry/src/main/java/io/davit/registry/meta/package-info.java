@@ -1,4 +1,4 @@
-/** The rules for metadata that hold for every kind. */
+/** Metadata validation that applies to all kinds. */
 @NullMarked
 package io.davit.registry.meta;
 

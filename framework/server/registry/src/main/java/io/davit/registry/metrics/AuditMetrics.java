@@ -2,7 +2,7 @@ package io.davit.registry.metrics;
 
 import java.util.List;
 
-/** What is counted of auditing, under kube-apiserver's names. */
+/** The audit metrics, named as in kube-apiserver. */
 public final class AuditMetrics {
 
     public static final Counter EVENTS = new Counter("apiserver_audit_event_total", "Audit events that were made.");

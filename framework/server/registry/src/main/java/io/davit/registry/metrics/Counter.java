@@ -2,14 +2,14 @@ package io.davit.registry.metrics;
 
 import java.util.concurrent.atomic.LongAdder;
 
-/** Only grows. */
+/** A monotonically increasing counter. */
 public final class Counter extends Metric<LongAdder> {
 
     Counter(String name, String help, String... labels) {
         super(name, help, labels);
     }
 
-    /** All that was counted, whatever the labels. */
+    /** Returns the sum over all label values. */
     public long total() {
         return cells().values().stream().mapToLong(LongAdder::sum).sum();
     }

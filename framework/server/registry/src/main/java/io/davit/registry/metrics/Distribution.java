@@ -3,14 +3,16 @@ package io.davit.registry.metrics;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.LongAdder;
 
-/** How many values fell into each bucket, and their sum. */
+/** The bucket counts and sum of one histogram series. */
 public final class Distribution {
 
     private final long[] bounds;
     private final AtomicLongArray counts;
     private final LongAdder sum = new LongAdder();
 
-    /** @param bounds the greatest value of each bucket; one more bucket has what is greater than all */
+    /**
+     * @param bounds the inclusive upper bound of each bucket; a final bucket holds larger values
+     */
     Distribution(long[] bounds) {
         this.bounds = bounds;
         this.counts = new AtomicLongArray(bounds.length + 1);
@@ -25,7 +27,7 @@ public final class Distribution {
         sum.add(value);
     }
 
-    /** Of each bucket alone, not of those below it. */
+    /** Returns the non-cumulative count of each bucket. */
     public long[] counts() {
         long[] copy = new long[counts.length()];
         for (int i = 0; i < copy.length; i++) {

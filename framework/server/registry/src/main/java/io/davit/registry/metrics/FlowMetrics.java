@@ -2,7 +2,7 @@ package io.davit.registry.metrics;
 
 import java.util.List;
 
-/** What is counted of API priority and fairness, under kube-apiserver's names. */
+/** The API Priority and Fairness metrics, named as in kube-apiserver. */
 public final class FlowMetrics {
 
     private static final double[] TIMES = {0, 0.005, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 2, 5, 10, 15, 30};

@@ -2,7 +2,7 @@ package io.davit.registry.metrics;
 
 import java.util.concurrent.atomic.LongAdder;
 
-/** Grows and shrinks. */
+/** A value that can increase and decrease. */
 public final class Gauge extends Metric<LongAdder> {
 
     Gauge(String name, String help, String... labels) {

@@ -2,7 +2,9 @@ package io.davit.registry.metrics;
 
 import java.util.Arrays;
 
-/** Sorts values into buckets. They are added as whole numbers and shown in a larger unit: nanoseconds as seconds. */
+/**
+ * A histogram. Values are recorded as integers and may be exported in a larger unit, such as nanoseconds as seconds.
+ */
 public final class Histogram extends Metric<Distribution> {
 
     private static final double SECOND = 1e9;
@@ -20,22 +22,22 @@ public final class Histogram extends Metric<Distribution> {
                 .toArray();
     }
 
-    /** Of times, added in nanoseconds; the bounds are in seconds. */
+    /** Creates a histogram of durations, which are recorded in nanoseconds. The bounds are in seconds. */
     static Histogram ofSeconds(double[] bounds, String name, String help, String... labels) {
         return new Histogram(SECOND, bounds, name, help, labels);
     }
 
-    /** Of whole numbers that are shown as they are. */
+    /** Creates a histogram of integers, which are exported unscaled. */
     static Histogram ofNumbers(double[] bounds, String name, String help, String... labels) {
         return new Histogram(1, bounds, name, help, labels);
     }
 
-    /** The greatest value of each bucket, as shown. */
+    /** Returns the upper bound of each bucket, in the exported unit. */
     public double[] bounds() {
         return bounds.clone();
     }
 
-    /** The sum of a cell's values, as shown. */
+    /** Returns the sum of a series, in the exported unit. */
     public double sum(Distribution cell) {
         return cell.sum() / unit;
     }

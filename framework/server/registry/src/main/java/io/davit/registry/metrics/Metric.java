@@ -6,10 +6,10 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * What is counted under one name, apart for each combination of its labels' values, as long as the process runs.
+ * A metric family with one cell (time series) per combination of label values, kept for the life of the process.
  *
- * <p>Whoever counts often keeps the cell, and then only adds to it. There are never more than {@link #MOST} cells, whatever users do: later ones
- * are counted together, with {@code other} for each label.
+ * <p>Hot paths should keep a reference to their cell. Cardinality is capped at {@link #MOST} cells; further
+ * combinations share one cell whose labels are all {@code other}.
  */
 public abstract sealed class Metric<C> permits Counter, Gauge, Histogram {
 
@@ -20,7 +20,9 @@ public abstract sealed class Metric<C> permits Counter, Gauge, Histogram {
     private final List<String> labels;
     private final Map<List<String>, C> cells = new ConcurrentHashMap<>();
 
-    /** @param help what it counts, in one line */
+    /**
+     * @param help a one-line description
+     */
     Metric(String name, String help, String... labels) {
         this.name = name;
         this.help = help;
@@ -39,12 +41,14 @@ public abstract sealed class Metric<C> permits Counter, Gauge, Histogram {
         return labels;
     }
 
-    /** The cells by the values of the labels. */
+    /** Returns the cells by label values. */
     public final Map<List<String>, C> cells() {
         return Collections.unmodifiableMap(cells);
     }
 
-    /** @param values of the labels, in their order */
+    /**
+     * @param values the label values, in order
+     */
     public final C with(String... values) {
         List<String> key = List.of(values);
         C known = cells.get(key);

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * What this process counts, under the names, labels and buckets of kube-apiserver.
+ * The process's metrics, with the names, labels and buckets of kube-apiserver.
  *
  * @see <a href="https://kubernetes.io/docs/reference/instrumentation/metrics/">Kubernetes metrics reference</a>
  */
@@ -68,13 +68,13 @@ public final class Metrics {
             "Requests that are being answered, without those that last as long as the client wants.",
             "request_kind");
 
-    /** Requests that a limit of the server has refused or ended. */
+    /** Requests that were rejected or terminated by a server limit. */
     public static final Counter TERMINATED_REQUESTS = new Counter(
             "apiserver_request_terminations_total",
             "Requests that were refused or ended by a limit of the server.",
             ofRequests("code"));
 
-    /** Watches that were ended because their clients did not keep up. */
+    /** Watches that were terminated because their clients fell behind. */
     public static final Counter TERMINATED_WATCHERS = new Counter(
             "apiserver_terminated_watchers_total",
             "Watches that were ended because their clients did not keep up.",
@@ -84,7 +84,7 @@ public final class Metrics {
     public static final Counter WATCH_EVENTS =
             new Counter("apiserver_watch_events_total", "Events sent to watches.", "group", "version", "resource");
 
-    /** A gauge because of its name, which those of counters would be shown with an ending. */
+    /** A gauge, because a counter would be exported with a {@code _total} suffix that upstream's name lacks. */
     public static final Gauge AUTHENTICATION_ATTEMPTS =
             new Gauge("authentication_attempts", "Requests by whether their credentials were accepted.", "result");
 
@@ -129,7 +129,7 @@ public final class Metrics {
             "rejected",
             "type");
 
-    /** The names say etcd, whatever the engine: there is nothing else that dashboards look for. */
+    /** Named after etcd for all engines, because that is what dashboards query. */
     public static final Histogram STORE_DURATION = Histogram.ofSeconds(
             LATENCIES,
             "etcd_request_duration_seconds",
@@ -147,7 +147,7 @@ public final class Metrics {
     public static final Counter HEALTH_CHECKS =
             new Counter("kubernetes_healthchecks_total", "Answers of health checks.", "name", "status", "type");
 
-    /** What is shown at {@code /metrics}. */
+    /** All metrics that are exported at {@code /metrics}. */
     public static final List<Metric<?>> ALL = List.of(
             REQUESTS,
             REQUEST_DURATION,
@@ -171,7 +171,7 @@ public final class Metrics {
 
     private Metrics() {}
 
-    /** The labels by which requests are told apart, and more. */
+    /** Returns the standard request labels, followed by the given ones. */
     private static String[] ofRequests(String... more) {
         return Stream.concat(
                         Stream.of("verb", "group", "version", "resource", "subresource", "scope", "component"),

@@ -1,4 +1,4 @@
-/** Numbers about this process, for those who watch over it. */
+/** Lightweight metric types and the server's metrics. */
 @NullMarked
 package io.davit.registry.metrics;
 

@@ -6,7 +6,7 @@ import java.nio.ByteBuffer;
 /** An IPv4 range such as {@code 10.0.0.0/16}, without its first and its last address. */
 record AddressRange(String cidr, long first, long last) {
 
-    /** A range given as text that was validated before. */
+    /** Parses a CIDR that has already been validated. */
     static AddressRange parse(String cidr) {
         int slash = cidr.indexOf('/');
         long base = number(cidr.substring(0, slash));
@@ -29,12 +29,12 @@ record AddressRange(String cidr, long first, long last) {
         return (number >> 24 & 255) + "." + (number >> 16 & 255) + "." + (number >> 8 & 255) + "." + (number & 255);
     }
 
-    /** The address that the range itself is named by. */
+    /** Returns the network address. */
     String network() {
         return cidr.substring(0, cidr.indexOf('/'));
     }
 
-    /** -1 for what is no IPv4 address. */
+    /** Parses an IPv4 address. Returns -1 if it is invalid. */
     private static long number(String address) {
         Ip ip = Ip.lenient(address);
         return ip == null || !ip.isV4()

@@ -25,9 +25,10 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The cluster addresses of Services. A taken address is an IPAddress object, whose creation settles who gets it.
+ * Allocates the cluster IPs of Services. Each allocation is an IPAddress object, whose creation resolves races.
  *
- * @see <a href="https://kubernetes.io/docs/concepts/services-networking/cluster-ip-allocation/">Service ClusterIP allocation</a>
+ * @see <a href="https://kubernetes.io/docs/concepts/services-networking/cluster-ip-allocation/">Service ClusterIP
+ *     allocation</a>
  */
 final class ClusterAddresses {
 
@@ -51,7 +52,7 @@ final class ClusterAddresses {
         this.random = random;
     }
 
-    /** The ranges that are ready to give addresses. */
+    /** Returns the ranges that are ready for allocation. */
     List<AddressRange> ranges() {
         List<AddressRange> ranges = new ArrayList<>();
         ServedVersion served = catalog.require(RANGES);
@@ -94,7 +95,7 @@ final class ClusterAddresses {
         }
     }
 
-    /** Any free address of any range; empty when none is left. */
+    /** Allocates any free address. Returns an empty string if all ranges are full. */
     String takeAny(String namespace, String service) {
         for (AddressRange range : ranges()) {
             for (int i = 0; i < RANDOM_TRIES; i++) {
@@ -117,7 +118,7 @@ final class ClusterAddresses {
         release(address, DeleteRequest.PLAIN);
     }
 
-    /** The same, unless it was taken anew since this revision. */
+    /** Releases an address, unless it was reallocated after the given revision. */
     void release(String address, long revision) {
         release(address, new DeleteRequest(null, null, new Precondition("", Long.toString(revision))));
     }
@@ -134,7 +135,10 @@ final class ClusterAddresses {
         }
     }
 
-    /** What is taken for Services, with the revision at which it was. Others make such objects, too: those stay theirs. */
+    /**
+     * Returns the addresses that are allocated to Services, with their revisions. IPAddress objects of other managers
+     * are ignored.
+     */
     Map<String, Long> taken() {
         StoredResource stored = catalog.require(ADDRESSES).stored();
         Map<String, Long> taken = new HashMap<>();

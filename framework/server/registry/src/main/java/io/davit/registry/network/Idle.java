@@ -4,7 +4,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 
-/** Finds out what is taken and not used for several rounds, and was not taken anew meanwhile. */
+/** Detects allocations that stay unused for several rounds without being reallocated. */
 final class Idle<T> {
 
     private final int rounds;
@@ -17,10 +17,10 @@ final class Idle<T> {
     }
 
     /**
-     * One round.
+     * Runs one round.
      *
-     * @param taken with the revision at which it was taken
-     * @return what was unused often enough, with its revision
+     * @param taken the allocations, with their revisions
+     * @return the leaked allocations, with their revisions
      */
     Map<T, Long> find(Map<T, Long> taken, Set<T> used) {
         Map<T, Suspect> now = new HashMap<>();

@@ -8,7 +8,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.random.RandomGenerator;
 
-/** The node ports of a cluster. A taken port is a key in the store, so that several servers on one store agree. */
+/** Allocates node ports. Each allocation is a key in the store, so that servers that share the store agree. */
 final class NodePorts {
 
     static final int FIRST = 30_000;
@@ -32,7 +32,7 @@ final class NodePorts {
         return store.get(PREFIX + port).isPresent();
     }
 
-    /** What is taken, with the revision at which it was. */
+    /** Returns the allocated ports, with their revisions. */
     Map<Integer, Long> taken() {
         Map<Integer, Long> taken = new HashMap<>();
         for (Entry entry : store.list(PREFIX, null, 0, 0).entries()) {
@@ -41,7 +41,7 @@ final class NodePorts {
         return taken;
     }
 
-    /** Any free port; 0 when none is left. */
+    /** Allocates any free port. Returns 0 if the range is full. */
     int takeAny() {
         int size = LAST - FIRST + 1;
         int start = random.nextInt(size);
@@ -58,7 +58,7 @@ final class NodePorts {
         store.get(PREFIX + port).ifPresent(entry -> store.compareAndSet(entry.key(), entry.modRevision(), null));
     }
 
-    /** The same, unless it was taken anew since this revision. */
+    /** Releases a port, unless it was reallocated after the given revision. */
     void release(int port, long revision) {
         store.compareAndSet(PREFIX + port, revision, null);
     }

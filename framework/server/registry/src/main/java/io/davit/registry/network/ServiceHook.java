@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Gives Services their addresses and ports before they are validated, and takes back what they no longer hold. */
+/** Allocates cluster IPs and node ports before a Service is validated, and releases those that it no longer uses. */
 public final class ServiceHook implements Hook {
 
     private static final String ALLOCATED = "provided port is already allocated";
@@ -69,7 +69,7 @@ public final class ServiceHook implements Hook {
         gone.ports().forEach(ports::release);
     }
 
-    /** What one write takes, to be given back if it does not come about. */
+    /** The allocations of one write, which are released if it fails. */
     private final class Taken implements ServiceRanges {
 
         private final ObjectNode service;
@@ -96,7 +96,7 @@ public final class ServiceHook implements Hook {
         @Override
         public String takeAddress(String family) {
             if (dryRun) {
-                // Which address it would be is anybody's guess: a dry run shows the range's own.
+                // A dry run cannot predict the address, so it returns the network address.
                 return addresses.ranges().stream()
                         .findFirst()
                         .map(AddressRange::network)
@@ -134,7 +134,7 @@ public final class ServiceHook implements Hook {
         @Override
         public int takePort() {
             if (dryRun) {
-                // Beyond the range, so that nobody takes it for a promise.
+                // Outside the range, so that it cannot be mistaken for a real allocation.
                 int highest =
                         dryPorts.stream().mapToInt(Integer::intValue).max().orElse(NodePorts.LAST + 1);
                 dryPorts.add(highest + 1);
@@ -151,7 +151,7 @@ public final class ServiceHook implements Hook {
         @Override
         public String takePortNamed(int port) {
             if (dryRun) {
-                // here the range does not matter, as in upstream
+                // the range is not checked here, as in upstream
                 boolean taken = dryPorts.contains(port) || ports.isTaken(port);
                 dryPorts.add(port);
                 return taken ? ALLOCATED : "";

@@ -21,16 +21,17 @@ import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 
 /**
- * Frees cluster addresses and node ports that no Service has any more, as when a server was killed after it had deleted one.
+ * Releases leaked cluster IPs and node ports, such as those of a Service whose deletion was interrupted by a crash.
  *
- * <p>What is unused may be for a Service that is just being written. So it stays until it was unused for several rounds.
+ * <p>An unused allocation may belong to a Service that is still being written, so it is only released after several
+ * rounds.
  */
 public final class UnusedAllocations implements AutoCloseable {
 
     private static final Logger LOG = System.getLogger(UnusedAllocations.class.getName());
     private static final GroupVersionResource SERVICES = new GroupVersionResource("", "v1", "services");
 
-    /** As often as kube-apiserver looks, and as many rounds as it waits. */
+    /** The interval and the number of rounds, as in kube-apiserver. */
     private static final Duration PAUSE = Duration.ofMinutes(3);
 
     private static final int ROUNDS = 3;
@@ -55,9 +56,9 @@ public final class UnusedAllocations implements AutoCloseable {
     }
 
     /**
-     * Looks every few minutes, until closed.
+     * Checks for leaks every few minutes, until closed.
      *
-     * @param chosen whether this server is the one that looks, of all on the same store
+     * @param chosen whether this server is the one that runs the check, among all that share the store
      */
     public static UnusedAllocations free(
             Catalog catalog, Writer writer, Deleter deleter, Store store, BooleanSupplier chosen) {
@@ -87,9 +88,9 @@ public final class UnusedAllocations implements AutoCloseable {
         }
     }
 
-    /** One round. */
+    /** Runs one round. */
     void look() {
-        // A Service takes before it is written. So who has something is looked up after what is taken.
+        // Allocation precedes the write of a Service, so read the allocations before the Services.
         Map<String, Long> takenAddresses = addresses.taken();
         Map<Integer, Long> takenPorts = ports.taken();
         store.catchUp();

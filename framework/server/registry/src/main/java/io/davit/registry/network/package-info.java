@@ -1,4 +1,4 @@
-/** Cluster addresses and node ports: handed out to Services, each once, and taken back. */
+/** Allocates and releases the cluster IPs and node ports of Services. */
 @NullMarked
 package io.davit.registry.network;
 

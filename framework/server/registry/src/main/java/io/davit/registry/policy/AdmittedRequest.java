@@ -26,7 +26,10 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** A write under admission, as policies and webhooks look at it. Its objects are converted once to each version, until one is changed. */
+/**
+ * An admission request as seen by policies and webhooks. Its objects are converted once per version and cached until
+ * they are mutated.
+ */
 public final class AdmittedRequest implements PolicyRequest {
 
     private static final GroupVersionResource NAMESPACES = new GroupVersionResource("", "v1", "namespaces");
@@ -51,7 +54,7 @@ public final class AdmittedRequest implements PolicyRequest {
         return attributes.target().served();
     }
 
-    /** What serves a version; the request's own may be served otherwise by now. */
+    /** Resolves a served version. The request's own version may have been replaced in the catalog since it started. */
     ServedVersion served(MatchedVersion version) {
         return version.resource().equals(itself.resource())
                 ? own()
@@ -182,7 +185,7 @@ public final class AdmittedRequest implements PolicyRequest {
         return as.codec().workingToServed(as.codec().storedToWorking(own.workingToStored(copy)));
     }
 
-    /** What a tree is as an object of the kind that a policy sees: normalised, and with what nobody knows in it told. */
+    /** Decodes a tree as the kind that a policy sees, normalizing it and reporting unknown fields. */
     public Decoded decoded(MatchedVersion version, ObjectNode tree) {
         ServedVersion as = served(version);
         if (version.kind().equals(as.definition().kind())) {
@@ -194,9 +197,9 @@ public final class AdmittedRequest implements PolicyRequest {
     }
 
     /**
-     * Puts another object in the place of the new one, with its defaults.
+     * Replaces the new object and applies defaults.
      *
-     * @param changed the object in that version; it is taken over
+     * @param changed the object in the given version, of which this request takes ownership
      */
     public void replace(MatchedVersion version, ObjectNode changed) {
         ObjectNode object = Objects.requireNonNull(attributes.object());

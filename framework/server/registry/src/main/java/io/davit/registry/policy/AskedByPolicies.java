@@ -4,7 +4,7 @@ import io.davit.cel.Authorizer;
 import io.davit.rbac.Action;
 import io.davit.registry.request.Caller;
 
-/** {@code authorizer} in expressions: what a caller may do, as requests are asked, too. Selectors do not count. */
+/** The {@code authorizer} variable in CEL expressions, backed by the request authorizer. Selectors are ignored. */
 record AskedByPolicies(io.davit.rbac.Authorizer rights, Caller caller) implements Authorizer {
 
     @Override

@@ -9,12 +9,12 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Why the object that a mutation has made is none of its kind, in the words that upstream has where it converts trees. */
+/** Formats upstream's conversion errors for a mutation whose result is not a valid object of its kind. */
 final class Conversions {
 
     private Conversions() {}
 
-    /** After a merge. */
+    /** Formats the error for an apply configuration. */
     static String afterMerge(GroupVersionKind kind, ObjectNode merged, ApiException refusal) {
         if (!(unreadable(kind, merged) instanceof Unreadable.WrongType wrong)) {
             return refusal.message();
@@ -24,7 +24,7 @@ final class Conversions {
                 + kind.kind() + ": " + why;
     }
 
-    /** After a JSON patch. */
+    /** Formats the error for a JSON patch. */
     static String afterPatch(GroupVersionKind kind, ObjectNode patched, ApiException refusal) {
         Unreadable unreadable = unreadable(kind, patched);
         return unreadable == null ? refusal.message() : unreadable.text();
@@ -35,7 +35,7 @@ final class Conversions {
         if (codec != null) {
             return codec.unreadable(object);
         }
-        // of a custom resource only the metadata has types of Go
+        // only the metadata of a custom resource has Go types
         JsonNode metadata = object.get("metadata");
         return metadata == null ? null : MetadataCodec.unreadable(metadata);
     }

@@ -19,10 +19,12 @@ import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The kinds against which a policy's expressions are checked: those that its rules name, at most ten by one rule. A rule with a wildcard
- * for groups or versions names none, nor does a resource with one, or a subresource.
+ * Selects the kinds against which a policy's expressions are type-checked: those that its rules name, at most ten per
+ * rule. Wildcard groups, versions and resources are skipped, as are subresources.
  *
- * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/validating-admission-policy/#type-checking">Type checking</a>
+ * @see <a
+ *     href="https://kubernetes.io/docs/reference/access-authn-authz/validating-admission-policy/#type-checking">Type
+ *     checking</a>
  */
 final class KindsToCheck {
 
@@ -38,11 +40,11 @@ final class KindsToCheck {
         this.served = served;
     }
 
-    /** In the order of their groups, versions and names. */
+    /** Returns the kinds, sorted by group, version and name. */
     static List<ResourceDefinition> of(JsonNode matchConstraints, Catalog catalog) {
         KindsToCheck kinds = new KindsToCheck(catalog.all());
         for (JsonNode rule : matchConstraints.path("resourceRules")) {
-            // a rule that names too many ends the search: those after it are not looked at
+            // a rule that reaches the limit ends the search, skipping later rules
             if (kinds.add(rule) == MOST) {
                 break;
             }
@@ -76,7 +78,7 @@ final class KindsToCheck {
         return count;
     }
 
-    /** The core group, which has no name, stands for any group here: {@code events} of {@code v1} are those of two groups. */
+    /** The empty core group matches any group here, so {@code v1} {@code events} matches two groups. */
     private List<ResourceDefinition> find(String group, String version, String resource) {
         String name = resource.toLowerCase(Locale.ROOT);
         return served.stream()
@@ -98,11 +100,11 @@ final class KindsToCheck {
         return texts;
     }
 
-    /** As documents about the API tell the kind, which is more than a definition does of metadata. */
+    /** Uses the kind's OpenAPI schema, which describes metadata in more detail than a CRD does. */
     static Type type(ResourceDefinition definition, String name) {
         Schema schema = definition.schema();
         Type type = Type.ofResource(schema, name, definition.custom() ? ObjectMeta.SCHEMA : null);
-        // of a definition without a schema it is known that there are objects, with names
+        // a CRD without a schema is typed as an object with a name
         return type == null
                 ? Objects.requireNonNull(
                         Type.ofResource(Schema.builder().type("object").build(), name, null))

@@ -23,9 +23,10 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Lets mutating policies change what is written.
+ * The admission plugin for MutatingAdmissionPolicies.
  *
- * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/mutating-admission-policy/">Mutating Admission Policy</a>
+ * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/mutating-admission-policy/">Mutating Admission
+ *     Policy</a>
  */
 public final class MutatingPolicies implements AdmissionPlugin {
 
@@ -58,7 +59,7 @@ public final class MutatingPolicies implements AdmissionPlugin {
             return;
         }
         AdmittedRequest request = new AdmittedRequest(attributes, catalog, authorizer);
-        // which policies are for the request is decided before anything is changed
+        // policies are matched before any mutation
         List<Invocation<MutatingPolicy>> invocations = Invocation.all(bound, request, params);
         List<Refusal> refusals = new ArrayList<>();
         for (Invocation<MutatingPolicy> each : invocations) {
@@ -89,7 +90,10 @@ public final class MutatingPolicies implements AdmissionPlugin {
         }
     }
 
-    /** Answers whether a mutation was made, be it one that changes nothing: then what was invoked wants to see the object again. */
+    /**
+     * Returns whether a mutation was applied, even a no-op one, in which case earlier invocations are marked for
+     * reinvocation.
+     */
     private boolean invoke(
             Invocation.Ready<MutatingPolicy> invocation,
             AdmittedRequest request,
@@ -133,7 +137,7 @@ public final class MutatingPolicies implements AdmissionPlugin {
         return mutated;
     }
 
-    /** The first refusal gives the message and reason; all are causes. The code stays that of something forbidden. */
+    /** The first denial sets the message and reason, and all denials become causes. The status code is always 403. */
     private static ApiException refuse(List<Refusal> refusals, Attributes attributes) {
         Refusal first = refusals.getFirst();
         List<Cause> causes = refusals.stream()

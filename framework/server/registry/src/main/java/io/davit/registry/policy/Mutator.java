@@ -17,7 +17,7 @@ import java.util.Objects;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Makes the changes of one policy to the object of one request, with one parameter. */
+/** Applies the mutations of one policy to one request, with one parameter. */
 final class Mutator {
 
     private final Invocation.Ready<MutatingPolicy> invocation;
@@ -30,7 +30,7 @@ final class Mutator {
         this.catalog = catalog;
     }
 
-    /** Changes the object in its request, or leaves it as it is and says why it cannot be changed so. */
+    /** Mutates the request's object, or throws and leaves it unchanged. */
     void apply(Mutation mutation) throws MutationException {
         switch (mutation) {
             case Mutation.Apply apply -> merge(MutationValues.configuration(apply, invocation, request));
@@ -46,7 +46,7 @@ final class Mutator {
         replace(Merging.merge(type(), invocation.as().kind(), object(), configuration));
     }
 
-    /** A subresource with a kind of its own has a type only where the kind is also one of a resource: a Binding, but no Scale. */
+    /** A subresource's kind has a type only if it is also the kind of a resource: Binding is, and Scale is not. */
     private Type type() throws MutationException {
         GroupVersionKind kind = invocation.as().kind();
         ServedVersion as = request.served(invocation.as());
@@ -61,7 +61,7 @@ final class Mutator {
         switch (JsonPatch.of(operations).tryOn(object())) {
             case JsonPatch.Result.Patched(ObjectNode patched) -> replaceStrictly(patched);
             case JsonPatch.Result.TestFailed failed -> {
-                // a test that fails means that the patch is not for this object
+                // a failed test operation means that the patch does not apply to this object
             }
             case JsonPatch.Result.Unfit(String why) -> throw new MutationException("JSON Patch: " + why);
         }
@@ -77,7 +77,7 @@ final class Mutator {
         request.replace(invocation.as(), decoded.object());
     }
 
-    /** What is no object of its kind any more is not the failure of an expression: no failure policy lets it pass. */
+    /** An invalid result is not an evaluation error, so the failure policy cannot ignore it. */
     private void replaceStrictly(ObjectNode changed) {
         Decoded decoded;
         try {

@@ -19,10 +19,10 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The policies of one kind that have bindings, ordered by name, each read and compiled once.
+ * Indexes the bound policies of one kind, sorted by name, each parsed and compiled once.
  *
- * <p>It is made anew when a policy or a binding has changed since it was last asked for; that it has not costs two reads of a number.
- * So what one request writes counts for the next.
+ * <p>The index is rebuilt on access if a policy or binding has changed, which takes two counter reads to detect. A
+ * change therefore applies to the next request.
  */
 final class PolicyIndex<P extends Policy> {
 
@@ -37,7 +37,7 @@ final class PolicyIndex<P extends Policy> {
         this.reader = reader;
     }
 
-    /** Those that may match a write of this resource. */
+    /** Returns the policies that may match a write to the resource. */
     List<BoundPolicy<P>> bound(GroupResource resource) {
         Image<P> known = image;
         return (known != null && known.isNew(policies.cache(), bindings.cache()) ? known : renewed())
@@ -51,7 +51,7 @@ final class PolicyIndex<P extends Policy> {
         if (known != null && known.isNew(policyCache, bindingCache)) {
             return known;
         }
-        // the counts are read first: what changes while the objects are read makes the image old at once
+        // read the counters first, so that a concurrent change invalidates the snapshot
         long policyChanges = policyCache.changes();
         long bindingChanges = bindingCache.changes();
         Map<String, List<Binding>> byPolicy = new TreeMap<>();
@@ -80,7 +80,7 @@ final class PolicyIndex<P extends Policy> {
         return made;
     }
 
-    /** A policy whose status or metadata have changed is still the same policy, and need not be compiled again. */
+    /** Reuses the compiled policy if only its status or metadata changed. */
     private Read<P> read(CachedObject state, @Nullable Read<P> before) {
         ObjectNode object = state.tree();
         Meta meta = Meta.of(object);

@@ -7,7 +7,7 @@ import io.davit.registry.resource.ServedVersion;
 import java.util.function.Function;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Where policies and their bindings are stored. */
+/** Looks up the resources of policies and their bindings. */
 final class PolicyResources {
 
     private static final String GROUP = "admissionregistration.k8s.io";
@@ -21,7 +21,7 @@ final class PolicyResources {
                 served(catalog, policies).stored(), served(catalog, bindings).stored(), reader);
     }
 
-    /** One of the kinds of policies and bindings. */
+    /** Returns the served version of a policy or binding resource. */
     static ServedVersion served(Catalog catalog, String resource) {
         ServedVersion served = catalog.find(new GroupVersionResource(GROUP, "v1", resource));
         if (served == null) {

@@ -19,12 +19,12 @@ import java.util.WeakHashMap;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The parameters of policies as they are stored. A tree is read once for each state of an object and goes with it; expressions only read
- * it, and nobody else may have it.
+ * Provides policy parameters from the cache. Each object revision is parsed once, and the tree lives as long as that
+ * revision. The trees are shared, so only expressions, which do not modify them, may use them.
  */
 final class StoredParams implements ParamSource {
 
-    /** More than any policy should have; what is beyond is read each time. */
+    /** The cache limit, which no reasonable policy reaches. Further parameters are parsed on each use. */
     private static final int MOST = 1000;
 
     private final Catalog catalog;

@@ -33,15 +33,16 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Writes into the status of validating policies what the types of the objects that they are for make of their expressions.
+ * Type-checks the expressions of ValidatingAdmissionPolicies and writes the results to their status.
  *
- * <p>It follows the policies' own watch, one step at a time on one thread. A policy is checked once for each generation, when it has been
- * left alone for some seconds: who is still writing it, often with the resourceVersion of the last answer, is not crossed. That what its
- * rules name may come to be served later does not count. The outcome is applied to the very state that was checked: who is late, as one
- * of several servers on one store may be, loses to who was first, and has nothing left to say. Nothing is compiled as long as every policy
- * has been checked.
+ * <p>It watches policies and syncs on a single thread. Each generation is checked once, after a few seconds without
+ * writes, to avoid conflicts with a client that is still updating the policy. Resources that are served later do not
+ * trigger another check. The result is applied to the exact revision that was checked, so if several servers share a
+ * store, the first one wins. Nothing is compiled while all policies are checked.
  *
- * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/validating-admission-policy/#type-checking">Type checking</a>
+ * @see <a
+ *     href="https://kubernetes.io/docs/reference/access-authn-authz/validating-admission-policy/#type-checking">Type
+ *     checking</a>
  */
 public final class TypeChecks implements AutoCloseable {
 
@@ -49,10 +50,10 @@ public final class TypeChecks implements AutoCloseable {
     private static final Duration SHORTEST_WAIT = Duration.ofSeconds(1);
     private static final Duration LONGEST_WAIT = Duration.ofSeconds(5);
 
-    /** How long nobody else must have written a policy. */
+    /** How long a policy must be unchanged before it is checked. */
     static final Duration REST = Duration.ofSeconds(3);
 
-    /** Who applies the status. */
+    /** The field manager for the status. */
     private static final String MANAGER = "validatingadmissionpolicy-status";
 
     private final Catalog catalog;
@@ -62,7 +63,7 @@ public final class TypeChecks implements AutoCloseable {
     private final RetryLoop loop = new RetryLoop("policy-types", this::step, SHORTEST_WAIT, LONGEST_WAIT);
     private volatile @Nullable Watcher watcher;
 
-    /** The policies that are yet to be checked, and since when they have been as they are; for the one thread that makes steps. */
+    /** The unchecked policies, and when each last changed. Confined to the controller thread. */
     private Map<String, Unchecked> unchecked = Map.of();
 
     public TypeChecks(Catalog catalog, Writer writer, InstantSource clock) {
@@ -72,7 +73,7 @@ public final class TypeChecks implements AutoCloseable {
         this.policies = PolicyResources.served(catalog, "validatingadmissionpolicies");
     }
 
-    /** Checks what has not been checked, and follows what changes. */
+    /** Checks pending policies and starts watching for changes. */
     public void start() {
         loop.wake();
     }
@@ -91,7 +92,7 @@ public final class TypeChecks implements AutoCloseable {
         return checkAll();
     }
 
-    /** True when something is left to be checked. */
+    /** Returns true if policies remain to be checked. */
     boolean checkAll() {
         StoredResource storedResource = policies.stored();
         Instant now = clock.instant();
@@ -110,7 +111,7 @@ public final class TypeChecks implements AutoCloseable {
         return !left.isEmpty();
     }
 
-    /** Only that something changed counts: each step looks at all policies. A watch that fell behind is begun anew. */
+    /** Drains the watch, since each sync examines all policies. Restarts the watch if it fell behind. */
     private void follow() {
         Watcher open = watcher;
         if (open == null || open.isOver()) {
@@ -119,18 +120,17 @@ public final class TypeChecks implements AutoCloseable {
             return;
         }
         while (open.next() != null) {
-            // read and forgotten
+            // drain the events
         }
     }
 
-    /** What fails for one policy holds up no other; false when it is to be tried again. */
+    /** Checks one policy, isolating its failures from the others. Returns false if it must be retried. */
     private boolean check(CachedObject state) {
         try {
             write(state.name(), checked(state.tree()));
             return true;
         } catch (ApiException e) {
-            // another write came first: that of a newer generation, which causes a step of its own, or one that said
-            // the same
+            // another write won: either a newer generation, which triggers its own sync, or the same result
             if (e.reason() == Reason.CONFLICT || e.reason() == Reason.NOT_FOUND) {
                 return true;
             }

@@ -12,9 +12,10 @@ import io.davit.registry.resource.Catalog;
 import java.util.List;
 
 /**
- * Lets validating policies judge what is written.
+ * The admission plugin for ValidatingAdmissionPolicies.
  *
- * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/validating-admission-policy/">Validating Admission Policy</a>
+ * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/validating-admission-policy/">Validating
+ *     Admission Policy</a>
  */
 public final class ValidatingPolicies implements AdmissionPlugin {
 
@@ -51,7 +52,7 @@ public final class ValidatingPolicies implements AdmissionPlugin {
         }
     }
 
-    /** Only the first is told. */
+    /** Only the first denial is reported. */
     private static ApiException refusal(Attributes attributes, Findings.Refusal first) {
         ApiException forbidden = attributes.forbidden(first.message());
         return new ApiException(

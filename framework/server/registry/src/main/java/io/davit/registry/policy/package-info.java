@@ -1,4 +1,4 @@
-/** Admission policies written as CEL expressions, and where and with which parameters they hold. */
+/** The admission plugins for CEL-based policies, with their bindings and parameters. */
 @NullMarked
 package io.davit.registry.policy;
 

@@ -7,10 +7,10 @@ import io.davit.registry.cache.Watcher;
 import io.davit.registry.resource.StoredResource;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Hands all objects of a storedResource to a reader, and then each change, while the store tells of it. */
+/** Passes all objects of a resource to a reader, and then each change, synchronously on the store's watch callback. */
 final class Follower implements AutoCloseable {
 
-    /** Is told of one object at a time. It holds up the store meanwhile, so it must be quick. */
+    /** Receives one object at a time. It blocks the store, so it must be fast. */
     interface Reader {
 
         void present(String namespace, String name, ObjectNode object);
@@ -60,7 +60,7 @@ final class Follower implements AutoCloseable {
         return key.substring(key.lastIndexOf('/') + 1);
     }
 
-    /** Whether changes no longer come. */
+    /** Returns whether the watch has ended. */
     boolean isOver() {
         return watcher.isOver();
     }

@@ -20,17 +20,18 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Nobody puts rights into a role, or binds a role, that she has not got herself, unless she may {@code escalate} or {@code bind}. It comes
- * last of what may change an object, so it judges what is going to be stored.
+ * Prevents privilege escalation: users can only grant or bind permissions that they hold, unless they have the {@code
+ * escalate} or {@code bind} verb. It runs after all mutating plugins, so it checks the final object.
  *
- * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/rbac/#privilege-escalation-prevention-and-bootstrapping">Privilege
+ * @see <a
+ *     href="https://kubernetes.io/docs/reference/access-authn-authz/rbac/#privilege-escalation-prevention-and-bootstrapping">Privilege
  *     escalation prevention</a>
  */
 public final class NoEscalation implements AdmissionPlugin {
 
     private static final String GROUP = "rbac.authorization.k8s.io";
 
-    /** What the garbage collector must be able to change in any role. */
+    /** The metadata fields that the garbage collector must be able to change in any role. */
     private static final List<String> OWNERSHIP = List.of("ownerReferences", "finalizers", "managedFields");
 
     private static final List<Rule> EVERYTHING = List.of(
@@ -74,7 +75,7 @@ public final class NoEscalation implements AdmissionPlugin {
 
     private void checkRole(Attributes attributes, ObjectNode role) {
         GroupResource resource = attributes.target().groupResource();
-        // a role that is yet to be made has no name that a rule could go by
+        // as for any create, rules cannot match a new role by name
         String name = attributes.operation() == Operation.CREATE ? "" : attributes.name();
         if (may(attributes, "escalate", resource.resource(), name)) {
             return;

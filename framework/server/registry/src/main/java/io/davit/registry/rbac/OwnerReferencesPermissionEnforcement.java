@@ -15,9 +15,11 @@ import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Lets nobody have an object deleted, or keep an owner from being deleted, by way of owner references. Off by default.
+ * Prevents using owner references to delete an object, or to block an owner's deletion, without permission. Disabled by
+ * default.
  *
- * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/admission-controllers/#ownerreferencespermissionenforcement">
+ * @see <a
+ *     href="https://kubernetes.io/docs/reference/access-authn-authz/admission-controllers/#ownerreferencespermissionenforcement">
  *     OwnerReferencesPermissionEnforcement</a>
  */
 public final class OwnerReferencesPermissionEnforcement implements AdmissionPlugin {
@@ -104,7 +106,7 @@ public final class OwnerReferencesPermissionEnforcement implements AdmissionPlug
                 : object.path("metadata").path("ownerReferences");
     }
 
-    /** The owners whose deletion in the foreground waits for the object. */
+    /** Returns the owner references with {@code blockOwnerDeletion}. */
     private static Set<JsonNode> blocking(JsonNode owners) {
         Set<JsonNode> blocking = new HashSet<>();
         owners.valueStream()

@@ -6,7 +6,10 @@ import io.davit.registry.admission.AdmissionPlugin;
 import io.davit.registry.admission.Attributes;
 import io.davit.registry.admission.Operation;
 
-/** Who makes an object by an update or an apply needs the right to create it, too; a POST was asked for it before. */
+/**
+ * Requires the {@code create} verb when an update or apply creates an object. A POST has already been authorized for
+ * it.
+ */
 public final class RightToCreate implements AdmissionPlugin {
 
     private final Authorizer authorizer;

@@ -17,9 +17,10 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Decides by the roles and bindings that are stored.
+ * The RBAC authorizer for the stored roles and bindings.
  *
- * <p>It learns of a change before the writer is told that it is stored, so whoever has written a binding may rely on it.
+ * <p>It sees each change before the write is acknowledged, so a client can rely on a binding as soon as it has created
+ * it.
  */
 public final class StoredRoles implements Authorizer, AutoCloseable {
 
@@ -43,13 +44,13 @@ public final class StoredRoles implements Authorizer, AutoCloseable {
         return bound().rights(user, namespace);
     }
 
-    /** The roles and bindings as they are. */
+    /** Returns an authorizer for the current roles and bindings. */
     public RoleAuthorizer bound() {
         Known now = known;
         return now != null && !now.isOver() ? now.roles : renewed();
     }
 
-    /** Reads all there is and follows it from there: at first, and when the store has ended a watch. */
+    /** Lists and watches all roles and bindings, initially and whenever the store ends a watch. */
     private synchronized RoleAuthorizer renewed() {
         Known now = known;
         if (now != null && (closed || !now.isOver())) {
@@ -72,7 +73,7 @@ public final class StoredRoles implements Authorizer, AutoCloseable {
         }
     }
 
-    /** What has been read, and the four watches that keep it as the store has it. */
+    /** The loaded roles and bindings, and the four watches that update them. */
     private static final class Known {
 
         private final RoleAuthorizer roles = new RoleAuthorizer();

@@ -1,4 +1,4 @@
-/** The rights that stored roles and bindings give, and what admission asks of them. */
+/** RBAC authorization from the stored roles and bindings, and related admission plugins. */
 @NullMarked
 package io.davit.registry.rbac;
 

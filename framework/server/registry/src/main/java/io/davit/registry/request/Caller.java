@@ -4,7 +4,7 @@ import io.davit.rbac.User;
 import java.util.List;
 import java.util.Map;
 
-/** Who makes a request, as authentication found it. */
+/** The authenticated user of a request. */
 public record Caller(String name, String uid, List<String> groups, Map<String, List<String>> extra) implements User {
 
     /** The server itself. */
@@ -20,7 +20,7 @@ public record Caller(String name, String uid, List<String> groups, Map<String, L
         return new Caller(name, "", List.of(groups), Map.of());
     }
 
-    /** A service account, with the groups that all of them are in. */
+    /** Returns the user of a service account, with the standard service account groups. */
     public static Caller serviceAccount(String namespace, String name) {
         return of(
                 "system:serviceaccount:" + namespace + ":" + name,

@@ -5,10 +5,10 @@ import io.davit.model.error.Details;
 import io.davit.model.error.Reason;
 import java.time.Duration;
 
-/** When a request must have been answered. */
+/** The deadline of a request. */
 public final class Deadline {
 
-    /** The request may take as long as it wants. */
+    /** No deadline. */
     public static final Deadline NONE = new Deadline(0);
 
     private final long end;
@@ -17,13 +17,15 @@ public final class Deadline {
         this.end = end;
     }
 
-    /** @param time from now on */
+    /**
+     * @param time the time from now
+     */
     public static Deadline in(Duration time) {
-        // 0 is for none
+        // 0 is reserved for NONE
         return new Deadline(Math.max(1, time.toNanos()) + System.nanoTime() | 1);
     }
 
-    /** What is left, or this if it is less; zero when nothing is. */
+    /** Returns the remaining time, capped at {@code most}; zero if the deadline has passed. */
     public Duration left(Duration most) {
         if (end == 0) {
             return most;
@@ -32,7 +34,7 @@ public final class Deadline {
     }
 
     /**
-     * Ends a request that has taken too long.
+     * Throws if the deadline has passed.
      *
      * @throws ApiException {@code Timeout}
      */

@@ -3,7 +3,7 @@ package io.davit.registry.request;
 import io.davit.model.GroupResource;
 import io.davit.registry.resource.ServedVersion;
 
-/** What a request is about: a served resource, perhaps a namespace, a name and a subresource (empty where there is none). */
+/** The target of a request: a served resource, and a namespace, name and subresource that are empty if absent. */
 public record Target(ServedVersion served, String namespace, String name, String subresource) {
 
     public static Target of(ServedVersion served, String namespace, String name) {

@@ -1,4 +1,4 @@
-/** Who makes a request, and what it is about. */
+/** The user, target and deadline of a request. */
 @NullMarked
 package io.davit.registry.request;
 

@@ -5,17 +5,17 @@ import io.davit.kinds.protobuf.Protobuf;
 import io.davit.model.json.Json;
 import tools.jackson.databind.node.ObjectNode;
 
-/** A request body as it came, and what it is written in. */
+/** A raw request body and its format. */
 public record Body(byte[] bytes, Format format) {
 
-    /** How a body is written. */
+    /** The encoding of a body. */
     public enum Format {
         JSON,
         YAML,
         PROTOBUF
     }
 
-    /** Reads it as a built-in kind. */
+    /** Decodes the body as a built-in kind. */
     public io.davit.kinds.codec.Decoded read(KindCodec codec) {
         return switch (format) {
             case JSON -> codec.decodeJson(bytes);
@@ -24,7 +24,7 @@ public record Body(byte[] bytes, Format format) {
         };
     }
 
-    /** A body of the server's own. */
+    /** Creates a body for an internal write. */
     public static Body of(ObjectNode object) {
         return new Body(Json.bytes(object), Format.JSON);
     }

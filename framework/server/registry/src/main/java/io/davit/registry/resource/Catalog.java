@@ -14,7 +14,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** Everything that is served right now. Readers see one consistent image; a change replaces it. */
+/** The currently served resources. Readers see a consistent snapshot, which each change replaces. */
 public final class Catalog {
 
     private volatile Image image = new Image(Map.of(), 0);
@@ -24,7 +24,7 @@ public final class Catalog {
         return image.all.get(resource);
     }
 
-    /** What serves a resource that every cluster has. */
+    /** Returns the served version of a resource that every cluster has. */
     public ServedVersion require(GroupVersionResource resource) {
         ServedVersion served = find(resource);
         if (served == null) {
@@ -34,9 +34,9 @@ public final class Catalog {
     }
 
     /**
-     * An object, from memory; null when there is none.
+     * Returns a cached object, or null if it does not exist.
      *
-     * @param namespace empty for what is in none
+     * @param namespace empty for cluster-scoped objects
      */
     public @Nullable CachedObject get(GroupVersionResource resource, String namespace, String name) {
         ServedVersion served = find(resource);
@@ -54,7 +54,7 @@ public final class Catalog {
         return null;
     }
 
-    /** What is served for a resource in some version; null when nothing is. */
+    /** Returns any served version of a resource, or null if there is none. */
     public @Nullable ServedVersion any(String group, String resource) {
         for (ServedVersion served : image.all.values()) {
             if (served.groupResource().group().equals(group)
@@ -77,17 +77,17 @@ public final class Catalog {
         return image.all.keySet().stream().anyMatch(r -> r.groupVersion().equals(groupVersion));
     }
 
-    /** Grows with every change; tells whether what was derived from the catalog is still true. */
+    /** Returns a counter that increases with every change, for invalidating derived data. */
     public long generation() {
         return image.generation;
     }
 
-    /** Is called after each change, by the thread that made it. */
+    /** Registers a listener that is called after each change, on the thread that made it. */
     public void onChange(Runnable listener) {
         listeners.add(listener);
     }
 
-    /** Replaces what is served; the operator gets a copy it may change. */
+    /** Replaces the served resources. The function receives a mutable copy. */
     public synchronized void change(UnaryOperator<Map<GroupVersionResource, ServedVersion>> edit) {
         Map<GroupVersionResource, ServedVersion> next = edit.apply(new LinkedHashMap<>(image.all));
         image = new Image(java.util.Collections.unmodifiableMap(next), image.generation + 1);

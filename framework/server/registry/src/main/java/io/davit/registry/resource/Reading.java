@@ -2,30 +2,32 @@ package io.davit.registry.resource;
 
 import tools.jackson.databind.node.ObjectNode;
 
-/** How trees of one kind are read and shown: the outcome of a patch, above all. */
+/** Decodes and encodes JSON trees of one kind, mainly the results of patches. */
 public interface Reading {
 
     /**
-     * Reads a tree, which is not changed: types are checked, values normalised, unknown fields dropped and reported.
+     * Decodes a tree without modifying it: checks types, normalizes values, and drops and reports unknown fields.
      *
-     * @throws io.davit.model.error.ApiException a bad request, when the tree cannot be such an object
+     * @throws io.davit.model.error.ApiException a bad request, if the tree is not a valid object of the kind
      */
     Decoded decode(ObjectNode tree);
 
-    /** An object with its members in the order in which the API writes them, which is not that in which they are stored. */
+    /** Returns the object with its fields in API order, which differs from storage order. */
     ObjectNode written(ObjectNode object);
 
     /**
-     * Makes the outcome of a strategic merge patch fit the types of the kind where that can be: fractions without a fraction become
-     * numbers, numbers that are too large lose their upper bits.
+     * Coerces the result of a strategic merge patch to the kind's types where possible: whole floats become integers,
+     * and integers that overflow are truncated.
      *
-     * @return why it is no object of the kind; empty when it is
+     * @return why the result is not a valid object of the kind; empty if it is
      */
     default String fit(ObjectNode patched) {
         return "";
     }
 
-    /** Whether a tree without a version is one in which no field is known, rather than no object at all. */
+    /**
+     * Returns whether a tree without an apiVersion is treated as having only unknown fields, rather than as invalid.
+     */
     default boolean knowsNothingWithoutVersion() {
         return true;
     }

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.function.Function;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Reads the values that field selectors may name. */
+/** Extracts the fields that field selectors support. */
 public record SelectableFields(List<SelectableField> all) implements Function<ObjectNode, Map<String, String>> {
 
     public SelectableFields {

@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * One version in which the objects of a resource are served.
+ * One served version of a resource.
  *
- * @param fields reads what field selectors may name, beyond the name and the namespace
+ * @param fields extracts the selectable fields other than name and namespace
  */
 public record ServedVersion(
         StoredResource stored, ResourceDefinition definition, VersionCodec codec, SelectableFields fields) {
@@ -29,7 +29,7 @@ public record ServedVersion(
         return codec.strategy();
     }
 
-    /** This version as it is served now, for whoever goes on for a while: a definition may have changed since. */
+    /** Returns the current instance of this version, for long-running requests during which the CRD may change. */
     public ServedVersion current() {
         return stored.current(this);
     }
@@ -38,24 +38,24 @@ public record ServedVersion(
         return codec.view().bytes(object);
     }
 
-    /** The bytes of several objects, in their order; what must be converted is converted together. */
+    /** Renders several objects in order, converting them in one batch if necessary. */
     public ServedObjects bytes(List<CachedObject> objects) {
         return codec.view().all(objects);
     }
 
-    /** Whether {@link #bytes} has answered the stored bytes of this object, and so will again. */
+    /** Returns whether {@link #bytes} is known to return this object's stored bytes. */
     public boolean showsAsStored(CachedObject object) {
         return object.isShownAsStored(codec.view());
     }
 
-    /** The values of an object that field selectors may name, by their labels. */
+    /** Returns an object's selectable fields, by field label. */
     public Map<String, String> selectable(CachedObject object) {
         return codec.view().rendersStored()
                 ? object.read(fields)
                 : fields.apply(Json.parseObject(current().bytes(object)));
     }
 
-    /** Whether it may take a while to get the bytes of objects, since somebody else converts them. */
+    /** Returns whether rendering may block on a conversion webhook. */
     public boolean waits() {
         return codec.view().waits();
     }

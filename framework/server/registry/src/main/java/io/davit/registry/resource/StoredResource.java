@@ -9,8 +9,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is stored together: the objects of one resource, whatever the versions (and, for events, the groups) they are served in.
- * Its cache is filled when first asked for.
+ * The storage of one resource, shared by all its served versions (and, for Events, groups). Its watch cache is filled
+ * on first use.
  */
 public final class StoredResource implements AutoCloseable {
 
@@ -23,7 +23,7 @@ public final class StoredResource implements AutoCloseable {
     private volatile @Nullable ObjectCache cache;
 
     /**
-     * @param resource its first name, where it has several
+     * @param resource the primary name, if the resource has several
      * @param prefix the key prefix, such as {@code /registry/pods/}
      */
     public StoredResource(Store store, GroupResource resource, String prefix, boolean namespaced) {
@@ -53,7 +53,10 @@ public final class StoredResource implements AutoCloseable {
         return namespaced ? prefix + namespace + "/" + name : prefix + name;
     }
 
-    /** The prefix of the keys of a namespace; of all keys for a cluster-scoped resource or an empty namespace. */
+    /**
+     * Returns the key prefix of a namespace, or of all objects if the resource is cluster-scoped or the namespace is
+     * empty.
+     */
     public String under(String namespace) {
         return namespaced && !namespace.isEmpty() ? prefix + namespace + "/" : prefix;
     }
@@ -63,7 +66,7 @@ public final class StoredResource implements AutoCloseable {
         return namespaced ? key.substring(prefix.length(), key.lastIndexOf('/')) : "";
     }
 
-    /** From now on, what was served as a version before is served so. */
+    /** Registers the current instance of a served version, replacing the previous one. */
     public void serve(ServedVersion now) {
         served.put(now.definition().resource(), now);
     }
@@ -72,13 +75,13 @@ public final class StoredResource implements AutoCloseable {
         return served.getOrDefault(before.definition().resource(), before);
     }
 
-    /** The cache; the first who asks waits until it is filled. */
+    /** Returns the watch cache. The first call blocks until it is filled. */
     public ObjectCache cache() {
         ObjectCache filled = cache;
         return filled == null ? fill() : filled;
     }
 
-    /** Whether the cache can be had without waiting. */
+    /** Returns whether the cache is available without blocking. */
     public boolean isCached() {
         return cache != null;
     }
@@ -94,8 +97,8 @@ public final class StoredResource implements AutoCloseable {
     }
 
     /**
-     * Ends all watches, since the objects look different from a revision on. Who resumes from before it is told that its version is too
-     * old, and lists again.
+     * Ends all watches, because objects are rendered differently from the given revision on. Clients that resume from
+     * an earlier resourceVersion get a "too old" error and relist.
      */
     public synchronized void restart(long revision) {
         restarted = revision;
@@ -105,7 +108,10 @@ public final class StoredResource implements AutoCloseable {
         }
     }
 
-    /** Closes when its watchers could learn of every change up to a revision: the objects of a definition go before it does. */
+    /**
+     * Closes once watchers can see all changes up to a revision, so that they see the deletion of a CRD's objects
+     * first.
+     */
     public void closeAfter(long revision) {
         restart(revision);
         close();

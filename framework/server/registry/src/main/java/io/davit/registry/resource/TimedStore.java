@@ -13,7 +13,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** A store that counts and times what it does for one resource. */
+/** Records request counts and latencies of the store for one resource. */
 final class TimedStore extends ForwardingStore {
 
     private final GroupResource resource;

@@ -11,27 +11,28 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * How objects of one served version are read, converted and checked: where built-in kinds and custom resources differ.
+ * Decodes, converts and validates the objects of one served version. Built-in kinds and custom resources have different
+ * implementations.
  *
- * <p>Three forms of an object meet here: the <em>served</em> version of the request, the <em>working</em> form on which defaults,
- * admission and validation act, and the <em>stored</em> version. For most kinds they are the same. Conversions may change and return
- * their argument.
+ * <p>An object has three forms: the <em>served</em> version of the request, the <em>working</em> form used for
+ * defaulting, admission and validation, and the <em>stored</em> version. For most kinds they are the same. Conversions
+ * may modify and return their argument.
  */
 public interface VersionCodec extends Reading {
 
     /**
-     * Reads a body in the served version: types are checked, values normalised, unknown fields dropped and reported.
+     * Decodes a body in the served version: checks types, normalizes values, and drops and reports unknown fields.
      *
-     * @throws io.davit.model.error.ApiException a bad request, when the body cannot be such an object
+     * @throws io.davit.model.error.ApiException a bad request, if the body is not a valid object of the kind
      */
     Decoded decode(Body body);
 
-    /** The same for the outcome of an apply, in which nulls are what the client applied. */
+    /** Decodes the result of a server-side apply, in which nulls come from the client. */
     default Decoded decodeApplied(ObjectNode tree) {
         return decode(tree);
     }
 
-    /** What an object of the served version is before it has any content. */
+    /** Returns an empty object of the served version. */
     ObjectNode empty();
 
     @Override
@@ -61,12 +62,15 @@ public interface VersionCodec extends Reading {
 
     ObjectNode workingToServed(ObjectNode working);
 
-    /** What the answer to a write shows of an object that was, or would be, stored: usually its served form. A new tree. */
+    /** Returns a new tree for the response to a write or dry run, usually the object's served form. */
     default ObjectNode answer(ObjectNode working, byte[] stored) {
         return workingToServed(working.deepCopy());
     }
 
-    /** Whether {@link #answer} is sure to show what is stored of this object. Cheaper than to compare the two; false when unknown. */
+    /**
+     * Returns whether {@link #answer} is known to equal the stored form. This is cheaper than comparing them, and false
+     * if unknown.
+     */
     default boolean readsBackUnchanged(ObjectNode working) {
         return false;
     }
@@ -75,12 +79,12 @@ public interface VersionCodec extends Reading {
 
     ObjectNode workingToStored(ObjectNode working);
 
-    /** An object of this served version in another one of the same resource: nothing is defaulted on the way. */
+    /** Converts an object to another served version of the same resource, without defaulting. */
     default ObjectNode convert(ObjectNode served, VersionCodec other) {
         return other.workingToServed(other.storedToWorking(workingToStored(servedToWorking(served))));
     }
 
-    /** Stored objects as bytes in the served version. */
+    /** Returns the view that renders stored objects in the served version. */
     ObjectView view();
 
     Strategy strategy();
@@ -89,10 +93,10 @@ public interface VersionCodec extends Reading {
     @Nullable
     Schema patchSchema();
 
-    /** What the version says about owning fields. */
+    /** Returns the type information for field management. */
     Type type();
 
-    /** Where the replicas of the scale subresource are; null without one. */
+    /** Returns the field paths of the scale subresource, or null if there is none. */
     default @Nullable ScalePaths scale() {
         return null;
     }

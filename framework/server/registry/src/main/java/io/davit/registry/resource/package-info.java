@@ -1,4 +1,4 @@
-/** What is stored together under one prefix, in all the versions it is served in. */
+/** The catalog of resources, with their storage and served versions. */
 @NullMarked
 package io.davit.registry.resource;
 

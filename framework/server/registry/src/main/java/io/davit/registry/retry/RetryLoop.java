@@ -14,8 +14,8 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes a step on a thread of its own whenever it is woken. A step that is not done, or that fails, however badly, is made again: soon
- * at first, then after ever longer waits, until one is done.
+ * Runs a task on a dedicated thread whenever it is woken. If the task is incomplete or throws anything, it is retried
+ * with exponential backoff until it completes.
  */
 public final class RetryLoop implements AutoCloseable {
 
@@ -27,14 +27,14 @@ public final class RetryLoop implements AutoCloseable {
     private final AtomicBoolean woken = new AtomicBoolean();
     private final ScheduledExecutorService thread;
 
-    /** Both for the one thread that makes the steps. */
+    /** Both fields are confined to the loop's thread. */
     private int tries;
 
     private @Nullable Future<?> retry;
 
     /**
-     * @param step answers whether something is left to be done, though nothing may change to say so
-     * @param shortest the wait before the first further try; each wait is twice the one before
+     * @param step the task, which returns true if it must be retried even without a further change
+     * @param shortest the initial backoff, which doubles with each retry
      */
     public RetryLoop(String name, BooleanSupplier step, Duration shortest, Duration longest) {
         this.step = step;
@@ -44,7 +44,10 @@ public final class RetryLoop implements AutoCloseable {
                 Thread.ofPlatform().name(name).daemon().factory());
     }
 
-    /** May be called by any thread, and never waits. What happened before is seen by a step that begins after. */
+    /**
+     * Schedules a run without blocking. May be called from any thread; the run sees everything that happened before the
+     * call.
+     */
     public void wake() {
         if (woken.compareAndSet(false, true)) {
             try {
@@ -55,7 +58,7 @@ public final class RetryLoop implements AutoCloseable {
         }
     }
 
-    /** For a step that is done for now: the next one is made after this time at the latest. */
+    /** Schedules the next run of a completed task after at most the given delay. */
     public void wakeAfter(Duration wait) {
         try {
             retry = thread.schedule(this::wake, wait.toMillis(), TimeUnit.MILLISECONDS);
@@ -83,7 +86,7 @@ public final class RetryLoop implements AutoCloseable {
         }
     }
 
-    /** An error must not end the steps either: nobody would make them any more, or tell. */
+    /** Also catches errors, which would otherwise stop the loop silently. */
     private boolean isLeft() {
         try {
             return step.getAsBoolean();

@@ -1,4 +1,4 @@
-/** Steps that bring what is stored to what should be, made in the background whenever something has changed. */
+/** The retry loop of the registry's background controllers. */
 @NullMarked
 package io.davit.registry.retry;
 

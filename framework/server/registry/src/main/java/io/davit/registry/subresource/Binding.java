@@ -28,7 +28,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Gives a pod to a node, once.
+ * The {@code binding} subresource, which assigns a pod to a node once.
  *
  * @see <a href="https://kubernetes.io/docs/reference/kubernetes-api/cluster-resources/binding-v1/">Binding</a>
  */
@@ -42,7 +42,7 @@ public final class Binding {
     private final Clock clock;
 
     /**
-     * @param admission sees the Binding, and so not the pod
+     * @param admission runs on the Binding instead of the pod
      */
     public Binding(AdmissionChain admission, Writer writer, Clock clock) {
         this.admission = admission;
@@ -53,8 +53,8 @@ public final class Binding {
     /**
      * Binds a pod.
      *
-     * @param asked what the request is about: a pod's {@code binding}, or the namespace's own {@code bindings}
-     * @param pods the pods' resource, with the namespace; the name may be empty, then the body's counts
+     * @param asked the request's target: a pod's {@code binding}, or the namespace's {@code bindings}
+     * @param pods the pods resource and namespace; if the name is empty, the body's name is used
      */
     public void bind(Target asked, Target pods, Body body, WriteOptions options) {
         var decoded = body.read(codec());
@@ -132,7 +132,7 @@ public final class Binding {
         return pod;
     }
 
-    /** What the pod was nominated for no longer matters, and its condition stays where it is among the others. */
+    /** Clears the nominated node, and updates the PodScheduled condition in place. */
     private void scheduled(ObjectNode pod) {
         ObjectNode status = pod.get("status") instanceof ObjectNode there ? there : pod.putObject("status");
         status.remove("nominatedNodeName");

@@ -8,7 +8,7 @@ import io.davit.registry.request.Target;
 import io.davit.registry.write.WriteOptions;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Streams to pods, services and nodes, as admission sees them: an object tells how the stream is to be. */
+/** Runs admission for CONNECT requests to pods, Services and nodes, with their options as the object. */
 public final class Connect {
 
     private final AdmissionChain admission;
@@ -18,10 +18,10 @@ public final class Connect {
     }
 
     /**
-     * Refuses a stream that may not be.
+     * Throws if admission rejects the connection.
      *
-     * @param target what to connect to, with the subresource
-     * @param options what was asked for
+     * @param target the object and subresource to connect to
+     * @param options the connection options
      */
     public void admit(Target target, ObjectNode options, WriteOptions as) {
         ObjectNode object = Json.object();

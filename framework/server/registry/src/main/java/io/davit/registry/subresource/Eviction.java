@@ -39,7 +39,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Deletes a pod, if its disruption budget has room for that.
+ * The {@code eviction} subresource, which deletes a pod if its PodDisruptionBudget allows it.
  *
  * @see <a href="https://kubernetes.io/docs/concepts/scheduling-eviction/api-eviction/">API-initiated eviction</a>
  */
@@ -60,7 +60,7 @@ public final class Eviction {
     private final Clock clock;
 
     /**
-     * @param admission sees the Eviction, and so not the pod
+     * @param admission runs on the Eviction instead of the pod
      */
     public Eviction(AdmissionChain admission, Writer writer, Deleter deleter, Catalog catalog, Clock clock) {
         this.admission = admission;
@@ -71,7 +71,7 @@ public final class Eviction {
         this.clock = clock;
     }
 
-    /** Evicts a pod, or refuses with 429. */
+    /** Evicts a pod, or fails with 429. */
     public void evict(Target pod, Body body, WriteOptions options) {
         var decoded = body.read(codec());
         Strictness.apply(KIND, new Decoded(decoded.object(), decoded.warnings(), decoded.strictError()), options);
@@ -104,7 +104,7 @@ public final class Eviction {
         admittedDeleter.delete(main, deletion(asked), as);
     }
 
-    /** Pods that are over, not yet running or already going disrupt nobody. */
+    /** Terminated, pending and terminating pods do not count as disruptions. */
     private static boolean mayGoFreely(ObjectNode pod) {
         return Meta.of(pod).isTerminating()
                 || OVER.contains(pod.path("status").path("phase").asString(""));
@@ -149,7 +149,7 @@ public final class Eviction {
         return true;
     }
 
-    /** Unhealthy pods may go when the policy says always, or when enough others are healthy. */
+    /** Unhealthy pods may be evicted under the {@code AlwaysAllow} policy, or if enough other pods are healthy. */
     private static boolean alwaysAllowsUnhealthy(ObjectNode budget) {
         if (budget.path("spec").path("unhealthyPodEvictionPolicy").asString("").equals("AlwaysAllow")) {
             return true;
@@ -159,7 +159,7 @@ public final class Eviction {
         return desired > 0 && status.path("currentHealthy").asInt(0) >= desired;
     }
 
-    /** The budget's status with one disruption less to give. */
+    /** Records the disruption in the budget's status and decrements {@code disruptionsAllowed}. */
     private ObjectNode reduced(ObjectNode budget, String pod) {
         String name = Meta.of(budget).name();
         JsonNode before = budget.path("status");

@@ -11,13 +11,13 @@ import java.util.Map;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The {@code autoscaling/v1} Scale of an object: its replicas, found where its kind has them. */
+/** Converts between an object and its {@code autoscaling/v1} Scale. */
 final class Scale {
 
     private Scale() {}
 
     /**
-     * @param strict whether a missing number of replicas is an error, as it is for a custom resource that is read
+     * @param strict whether a missing replica count is an error, as when reading a custom resource's scale
      */
     static ObjectNode of(ObjectNode object, ScalePaths paths, boolean strict) {
         ObjectNode scale = Json.object().put("kind", "Scale").put("apiVersion", "autoscaling/v1");
@@ -46,7 +46,7 @@ final class Scale {
         return scale;
     }
 
-    /** Writes the wanted number where the kind has it. */
+    /** Sets the object's desired replica count. */
     static void set(ObjectNode object, ScalePaths paths, int replicas) {
         ObjectNode at = object;
         List<String> path = paths.specReplicas();
@@ -60,7 +60,10 @@ final class Scale {
         return scale.path("spec").path("replicas").asInt(0);
     }
 
-    /** A selector as text: a custom resource has it so, a workload as an object, a replication controller as labels. */
+    /**
+     * Formats a selector, which is a string in custom resources, a LabelSelector in workloads and a map in
+     * ReplicationControllers.
+     */
     private static String selector(JsonNode selector) {
         if (selector.isString()) {
             return selector.stringValue();

@@ -42,7 +42,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Reads and writes the number of replicas of anything that has one.
+ * The {@code scale} subresource, which reads and writes replica counts.
  *
  * @see <a href="https://kubernetes.io/docs/reference/kubernetes-api/workload-resources/scale-v1/">Scale</a>
  */
@@ -79,7 +79,7 @@ public final class Scales {
         this.catalog = catalog;
     }
 
-    /** The scale of an object, as bytes. */
+    /** Returns an object's serialized Scale. */
     public byte[] of(Target target, CachedObject found) {
         ObjectNode object = Json.parseObject(target.served().bytes(found));
         return Json.bytes(
@@ -110,9 +110,9 @@ public final class Scales {
     }
 
     /**
-     * An apply of a Scale.
+     * Handles a server-side apply of a Scale.
      *
-     * @param force whether the replicas are taken from their owners
+     * @param force whether to take ownership of the replicas field on conflict
      */
     public Written apply(Target target, AppliedBody body, boolean force, WriteOptions options) {
         String now = writer.now();
@@ -135,7 +135,7 @@ public final class Scales {
                 options.unmanaged());
     }
 
-    /** Whether more than the managers is otherwise. */
+    /** Returns whether anything other than the managed fields changed. */
     private static boolean changes(ObjectNode scale, ObjectNode merged) {
         ObjectNode before = scale.deepCopy();
         ObjectNode after = merged.deepCopy();
@@ -175,7 +175,7 @@ public final class Scales {
         };
     }
 
-    /** The object with the number of replicas that the change gives its scale. */
+    /** Applies the change to the object's Scale, and returns the object with the resulting replica count. */
     private ObjectNode scaled(
             Target target,
             ObjectNode object,
@@ -226,7 +226,7 @@ public final class Scales {
 
     private static int checkedReplicas(Target target, ObjectNode scale) {
         int replicas = Scale.replicas(scale);
-        // a custom resource is judged as a whole when it is written: its schema may have more to say
+        // a custom resource is validated against its whole schema when it is written
         if (replicas < 0 && !target.served().definition().custom()) {
             FieldErrors errors = new FieldErrors();
             errors.invalid(FieldPath.of("spec", "replicas"), replicas, "must be greater than or equal to 0");
@@ -235,7 +235,7 @@ public final class Scales {
         return replicas;
     }
 
-    /** The owners of the replicas, which each version may have in another place. */
+    /** Returns the managers of the replicas field, whose path may differ between versions. */
     private ScaleOwnership owners(Target target, ObjectNode object) {
         Map<String, FieldSet> replicas = new HashMap<>();
         for (ServedVersion served : catalog.all()) {

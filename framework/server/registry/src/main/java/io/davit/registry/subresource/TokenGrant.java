@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A token that a service account is to get.
+ * The parameters of a service account token to issue.
  *
- * @param bound the objects that it ends with, by what tokens call them: {@code pod}, {@code secret} or {@code node}
- * @param warnAfter when its use is to be warned of, for one that lasts longer than was asked for; zero for never
+ * @param bound the objects that the token is bound to, keyed by {@code pod}, {@code secret} or {@code node}
+ * @param warnAfter for a token with an extended lifetime, when its use starts to cause warnings; zero for never
  */
 public record TokenGrant(
         String namespace,
@@ -25,10 +25,10 @@ public record TokenGrant(
         audiences = List.copyOf(audiences);
     }
 
-    /** An object that there was when the token was made. The {@code uid} is empty where only the name was known. */
+    /** A reference to an object at the time of issue. {@code uid} is empty if only the name was known. */
     public record Named(String name, String uid) {}
 
-    /** Makes tokens. */
+    /** Issues tokens. */
     @FunctionalInterface
     public interface Issuer {
 

@@ -34,13 +34,14 @@ import tools.jackson.databind.node.NullNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Gives service accounts tokens.
+ * The {@code token} subresource, which issues service account tokens.
  *
- * @see <a href="https://kubernetes.io/docs/reference/kubernetes-api/authentication-resources/token-request-v1/">TokenRequest</a>
+ * @see <a
+ *     href="https://kubernetes.io/docs/reference/kubernetes-api/authentication-resources/token-request-v1/">TokenRequest</a>
  */
 public final class TokenRequests {
 
-    /** Whom a token is for when the request doesn't say: this API server. */
+    /** The default audience: this API server. */
     public static final String API_SERVER = "https://kubernetes.default.svc";
 
     private static final GroupVersionKind KIND = new GroupVersionKind("authentication.k8s.io", "v1", "TokenRequest");
@@ -68,7 +69,7 @@ public final class TokenRequests {
         this.clock = clock;
     }
 
-    /** Answers the request with a token in its status. A dry run gives one too, as upstream does. */
+    /** Returns the TokenRequest with a token in its status. A dry run also issues a token, as in upstream. */
     public ObjectNode create(Target account, Body body, WriteOptions options) {
         var decoded = body.read(codec());
         Strictness.apply(KIND, new Decoded(decoded.object(), decoded.warnings(), decoded.strictError()), options);
@@ -112,7 +113,7 @@ public final class TokenRequests {
         return new Named(account.name(), uid);
     }
 
-    /** The specification, with what the request leaves out. */
+    /** Returns the spec with defaults applied. */
     private static ObjectNode completed(ObjectNode request) {
         JsonNode asked = request.path("spec");
         JsonNode seconds = asked.path("expirationSeconds");
@@ -163,7 +164,7 @@ public final class TokenRequests {
                 .put("expirationTimestamp", now.plus(asked).toString());
     }
 
-    /** The object that the token is bound to, and the node of a pod. */
+    /** Resolves the bound object and, for a pod, its node. */
     private Map<String, Named> bound(Target account, JsonNode reference) {
         if (!reference.isObject()) {
             return Map.of();

@@ -3,18 +3,18 @@ package io.davit.registry.webhook;
 import java.time.Duration;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Asks webhooks. The call itself is the business of the HTTP side. */
+/** Calls webhooks. The API server module implements the HTTP transport. */
 public interface WebhookClient {
 
-    /** Where no webhook can be reached. */
+    /** A client that cannot reach any webhook. */
     WebhookClient NONE = (endpoint, review, timeout) -> {
         throw new WebhookFailure("webhooks cannot be called from here");
     };
 
     /**
-     * Sends a review and waits for the answer, on the thread of the caller.
+     * Sends a review and blocks until the response arrives.
      *
-     * @throws WebhookFailure when there is no answer, or none that is a JSON object
+     * @throws WebhookFailure if the call fails or the response is not a JSON object
      */
     ObjectNode call(WebhookEndpoint endpoint, ObjectNode review, Duration timeout);
 }

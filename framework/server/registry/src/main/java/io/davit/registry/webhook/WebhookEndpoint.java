@@ -4,18 +4,20 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Where a webhook is reached: by a URL, or as a service of the cluster.
+ * The location of a webhook: a URL or a Service.
  *
  * @param url an https URL; empty for a service
- * @param caBundle base64 of the PEM certificates that are trusted, and no others; empty for those of the machine
- * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/extensible-admission-controllers/#contacting-the-webhook">Contacting the webhook</a>
+ * @param caBundle the only trusted CAs, as base64-encoded PEM; empty for the system trust store
+ * @see <a
+ *     href="https://kubernetes.io/docs/reference/access-authn-authz/extensible-admission-controllers/#contacting-the-webhook">Contacting
+ *     the webhook</a>
  */
 public record WebhookEndpoint(String url, @Nullable Service service, String caBundle) {
 
-    /** A service by its name. {@code path} begins with a slash, or is empty. */
+    /** A Service reference. {@code path} is empty or starts with a slash. */
     public record Service(String namespace, String name, int port, String path) {
 
-        /** The name that its certificate must have. */
+        /** Returns the DNS name that the Service's certificate must match. */
         public String host() {
             return name + "." + namespace + ".svc";
         }

@@ -1,6 +1,6 @@
 package io.davit.registry.webhook;
 
-/** A webhook that was not reached or did not answer as it must. Its message is for the client whose request needed the webhook. */
+/** Thrown when a webhook is unreachable or returns an invalid response. The message is returned to the client. */
 public final class WebhookFailure extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

@@ -2,12 +2,14 @@ package io.davit.registry.webhook;
 
 import io.davit.registry.resource.Catalog;
 
-/** How a registry comes by its client of webhooks, which finds services in what the registry serves. */
+/** Creates a registry's webhook clients, which resolve Services through its catalog. */
 public interface Webhooks {
 
-    /** None is ever called. */
+    /** Never calls a webhook. */
     Webhooks NONE = (catalog, plugin) -> WebhookClient.NONE;
 
-    /** @param plugin the admission plugin that calls them; empty for none */
+    /**
+     * @param plugin the admission plugin that uses the client; empty for none
+     */
     WebhookClient client(Catalog catalog, String plugin);
 }

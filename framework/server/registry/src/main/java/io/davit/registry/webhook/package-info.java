@@ -1,4 +1,4 @@
-/** Webhooks as the registry knows them: whom to ask, and what can go wrong. */
+/** The registry's interface to webhooks: endpoints, clients and failures. */
 @NullMarked
 package io.davit.registry.webhook;
 

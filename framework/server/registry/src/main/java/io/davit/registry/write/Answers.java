@@ -10,12 +10,12 @@ import io.davit.registry.resource.StoredResource;
 import java.util.Arrays;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Bytes for the answers to writes. */
+/** Serializes the responses to writes. */
 final class Answers {
 
     private Answers() {}
 
-    /** The object just stored, as its request's version shows it; converted only where that is not the stored form. */
+    /** Renders a stored object in the request's version, converting it only if that differs from the stored form. */
     static byte[] stored(ServedVersion served, ObjectNode working, byte[] stored, long revision) {
         ObjectView view = served.codec().view();
         if (!view.rendersStored()) {
@@ -30,7 +30,7 @@ final class Answers {
         return StoredJson.withRevision(stored, revision);
     }
 
-    /** Spares the first reader of this state the same comparison. */
+    /** Caches the comparison result, so that the first read of this revision need not repeat it. */
     private static void markShownAsStored(ServedVersion served, Meta meta, long revision) {
         StoredResource resource = served.stored();
         CachedObject cached =
@@ -40,12 +40,12 @@ final class Answers {
         }
     }
 
-    /** What was only tried: {@code stored} is what would have been stored. */
+    /** Renders an object that was not stored, as in a dry run. {@code stored} is what would have been written. */
     static byte[] unstored(ServedVersion served, ObjectNode working, byte[] stored, String resourceVersion) {
         return bytes(served.codec().answer(working, stored), resourceVersion);
     }
 
-    /** An object as it was. */
+    /** Renders an existing object with the given resourceVersion. */
     static byte[] of(ServedVersion served, ObjectNode working, String resourceVersion) {
         return bytes(served.codec().workingToServed(working.deepCopy()), resourceVersion);
     }

@@ -10,13 +10,13 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The configuration in the body of an apply, as it was written: nothing is defaulted, and unknown fields are still there.
+ * The applied configuration of a server-side apply, without defaulting or pruning.
  *
- * @param problems what strict decoding minds in the text: keys that come twice
+ * @param problems the strict decoding errors: duplicate keys
  */
 public record AppliedBody(ObjectNode object, List<String> problems) {
 
-    /** Reads YAML, of which JSON is a part; an empty text is an empty object. */
+    /** Parses YAML or JSON. An empty body is an empty object. */
     public static AppliedBody read(byte[] yaml) {
         YamlBody body;
         try {
@@ -38,7 +38,7 @@ public record AppliedBody(ObjectNode object, List<String> problems) {
                 + " unmarshal " + type.toLowerCase(Locale.ROOT) + " into Go value of type map[string]interface {}");
     }
 
-    /** Refuses an object of any other kind or version. */
+    /** Rejects an object of another kind or version. */
     public void requireKind(GroupVersionKind expected) {
         String apiVersion = object.path("apiVersion").asString("");
         String kind = object.path("kind").asString("");
@@ -53,7 +53,7 @@ public record AppliedBody(ObjectNode object, List<String> problems) {
                 + ", Kind=" + (malformed ? "" : kind));
     }
 
-    /** Warns of problems or refuses them, as the request asked. */
+    /** Reports the strict decoding errors according to {@code fieldValidation}. */
     public void report(WriteOptions options) {
         if (problems.isEmpty()) {
             return;

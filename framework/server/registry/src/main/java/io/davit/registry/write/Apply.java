@@ -11,8 +11,8 @@ import io.davit.registry.resource.VersionCodec;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Server-side apply: the present object becomes what the applied configuration says, with its managers brought up to date. A main
- * resource that is not there yet is created.
+ * Server-side apply: merges the applied configuration into the current object and updates its managed fields. Creates
+ * the object if it does not exist, except through a subresource.
  *
  * @see <a href="https://kubernetes.io/docs/reference/using-api/server-side-apply/">Server-side apply</a>
  */

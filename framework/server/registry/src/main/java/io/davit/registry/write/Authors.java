@@ -9,7 +9,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The user and the time of the revisions that this server has written since it started. An object's managedFields name neither users nor deletions.
+ * Records the user and time of each revision that this server has written since startup, because managedFields record
+ * neither users nor deletions.
  *
  * <p>An entry takes 12 bytes. The newest {@value #MOST_PAGES} pages of {@value #PAGE} revisions are kept.
  */
@@ -25,7 +26,7 @@ public final class Authors {
         this.clock = clock;
     }
 
-    /** Who made a revision, and when. */
+    /** The author and time of a revision. */
     public record Write(String user, Instant time) {}
 
     private static final class Page {
@@ -33,7 +34,7 @@ public final class Authors {
         final long[] millis = new long[PAGE];
     }
 
-    /** {@link Store#compareAndSet}, noting the author when it succeeds. */
+    /** Calls {@link Store#compareAndSet} and records the author on success. */
     Outcome write(Store to, String key, long expected, byte @Nullable [] value, WriteOptions options) {
         Outcome outcome = to.compareAndSet(key, expected, value);
         if (outcome instanceof Outcome.Committed committed) {
@@ -55,7 +56,7 @@ public final class Authors {
         page.millis[(int) (revision % PAGE)] = clock.millis();
     }
 
-    /** Empty for a revision of another server, of an earlier run, or of the server's own housekeeping. */
+    /** Returns the author of a revision; empty if another server, an earlier run or internal housekeeping wrote it. */
     public synchronized Optional<Write> of(long revision) {
         Page page = revision < 0 ? null : pages.get(revision / PAGE);
         int at = (int) (revision % PAGE);

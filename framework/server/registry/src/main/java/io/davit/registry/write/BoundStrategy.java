@@ -5,7 +5,7 @@ import io.davit.model.error.FieldErrors;
 import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
-/** A binding gives a pod its node, which nothing else may do: what it writes was checked before. */
+/** The strategy for bindings, the only writes that may set a pod's node. Their changes are validated beforehand. */
 record BoundStrategy(Strategy main) implements Strategy {
 
     @Override

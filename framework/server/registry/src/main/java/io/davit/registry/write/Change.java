@@ -3,14 +3,19 @@ package io.davit.registry.write;
 import io.davit.registry.resource.Decoded;
 import tools.jackson.databind.node.ObjectNode;
 
-/** What an update does to the present object, in the served version: the body of a PUT ignores it, a patch starts from it. */
+/**
+ * Computes the updated object from the current one, in the served version, like {@code UpdatedObjectInfo} in
+ * k8s.io/apiserver. A PUT ignores the current object, and a patch starts from it.
+ */
 @FunctionalInterface
 public interface Change {
 
-    /** @param present a copy, the change's to keep */
+    /**
+     * @param present a copy of the current object, which may be modified
+     */
     Decoded apply(ObjectNode present);
 
-    /** Whether an object that is not there is made, from what its kind is without any content. */
+    /** Returns whether a missing object is created, starting from an empty object of its kind. */
     default boolean creates() {
         return false;
     }

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The changes that requests bring: a whole new object, or a patch. */
+/** Creates the updates for PUT and PATCH requests. */
 public final class Changes {
 
     private static final Pattern WHOLE_BODY =
@@ -30,7 +30,7 @@ public final class Changes {
 
     private Changes() {}
 
-    /** The body of a PUT. */
+    /** Returns the update for a PUT. */
     public static Change replace(Target target, Body body, WriteOptions options) {
         Decoded decoded = target.served().codec().decode(body);
         Strictness.apply(target.served().definition().kind(), decoded, options);
@@ -38,7 +38,7 @@ public final class Changes {
         return present -> Decoded.clean(decoded.object().deepCopy());
     }
 
-    /** The body of a PATCH. Problems are reported each time it is applied, but warned about once. */
+    /** Returns the update for a PATCH. Errors are detected on each attempt, but warnings are sent only once. */
     public static Change patch(Target target, Patch patch, WriteOptions options) {
         return new Change() {
             private boolean reported;
@@ -54,9 +54,9 @@ public final class Changes {
     }
 
     /**
-     * An object with a patch applied to it.
+     * Applies a patch to an object.
      *
-     * @param report whether problems are warned about or refused, as the request asked
+     * @param report whether to report strict decoding errors according to {@code fieldValidation}
      */
     public static Decoded patched(Reading kind, Patch patch, ObjectNode present, WriteOptions options, boolean report) {
         ObjectNode before = present.deepCopy();
@@ -69,7 +69,7 @@ public final class Changes {
         return decoded;
     }
 
-    /** What a patch makes of an object may be no object of the kind any more: then the patch is at fault, not the request. */
+    /** Decodes the patched object. If it is invalid, the error blames the patch instead of the request body. */
     private static Decoded decode(Reading kind, Patch patch, ObjectNode patched, Supplier<String> shown) {
         if (isUnknown(kind, patch, patched)) {
             List<String> unknown = patched.propertyNames().stream()
@@ -93,7 +93,7 @@ public final class Changes {
         }
     }
 
-    /** Without a version upstream reads the whole as something that has none of its fields. */
+    /** Without an apiVersion, upstream treats all fields as unknown. */
     private static boolean isUnknown(Reading kind, Patch patch, ObjectNode patched) {
         JsonNode version = patched.path("apiVersion");
         boolean none = version.isMissingNode()
@@ -102,7 +102,7 @@ public final class Changes {
         return none && kind.knowsNothingWithoutVersion() && !(patch instanceof Patch.Strategic);
     }
 
-    /** The first problem counts: that is the first in the document as it is shown, not as it is held here. */
+    /** Reports the first error in API field order, which differs from the order in memory. */
     private static ApiException inOrder(Reading kind, Patch patch, Supplier<String> shown, ApiException found) {
         if (patch instanceof Patch.Strategic) {
             return found;
@@ -115,7 +115,7 @@ public final class Changes {
         }
     }
 
-    /** Without the words that refuse a whole body. */
+    /** Strips the prefix that refers to the whole request body. */
     private static String bare(String refusal) {
         Matcher unrecognized = UNRECOGNIZED.matcher(refusal);
         return unrecognized.matches()
@@ -146,7 +146,7 @@ public final class Changes {
         return ApiException.invalid("", "", "", errors.causes());
     }
 
-    /** The object must be named as its path says. */
+    /** Checks that the object's name matches the request path. */
     public static void checkName(Target target, ObjectNode object) {
         String name = Meta.of(object).name();
         if (name.isEmpty()) {

@@ -12,10 +12,12 @@ import io.davit.registry.request.Target;
 import io.davit.storage.Outcome;
 import tools.jackson.databind.node.ObjectNode;
 
-/** One try to store a new object. */
+/** One attempt to create an object. */
 final class Creation extends WriteSteps {
 
-    /** @param decoded the object in the served version; it is changed */
+    /**
+     * @param decoded the object in the served version, which is modified in place
+     */
     Creation(WriteContext context, Target target, ObjectNode decoded, WriteOptions options) {
         super(
                 context,
@@ -33,7 +35,7 @@ final class Creation extends WriteSteps {
 
     @Override
     void identify() {
-        // there is nothing yet that a client could mean
+        // there is no existing object to check
     }
 
     @Override
@@ -87,12 +89,12 @@ final class Creation extends WriteSteps {
         return write(key, 0, bytes);
     }
 
-    /** Whether a resourceVersion names a state; junk never does. */
+    /** Returns whether a resourceVersion is a valid revision. */
     private static boolean isRevision(String version) {
         return !version.isEmpty() && !version.equals("0") && version.chars().allMatch(c -> c >= '0' && c <= '9');
     }
 
-    /** A generated name is known only once mutating admission is over. */
+    /** A generated name is only known after mutating admission. */
     @Override
     Attributes attributes() {
         return options.attributes(Operation.CREATE, target.named(name()), object, null);

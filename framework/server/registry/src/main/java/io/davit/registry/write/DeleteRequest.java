@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The options of a DELETE request.
  *
- * @param gracePeriodSeconds null when the request says nothing
- * @param propagation null when the request says nothing
+ * @param gracePeriodSeconds null if unset
+ * @param propagation null if unset
  */
 public record DeleteRequest(
         @Nullable Long gracePeriodSeconds, @Nullable Propagation propagation, Precondition precondition) {
@@ -27,7 +27,7 @@ public record DeleteRequest(
         }
     }
 
-    /** What happens to the objects that the deleted one owns. */
+    /** The propagation policy for the deleted object's dependents. */
     public enum Propagation {
         ORPHAN,
         BACKGROUND,

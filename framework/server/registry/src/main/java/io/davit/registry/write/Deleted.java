@@ -3,9 +3,10 @@ package io.davit.registry.write;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The answer to a deletion.
+ * The result of a delete.
  *
- * @param json the object in the served version, when it stays for a while or its kind answers with it; null when a Status is the answer
- * @param gone whether nothing of it is left
+ * @param json the object in the served version, if it is still terminating or its kind returns it; null if the response
+ *     is a Status
+ * @param gone whether the object was removed from the store
  */
 public record Deleted(String name, String uid, byte @Nullable [] json, boolean gone) {}

@@ -24,7 +24,7 @@ public final class Deleter {
 
     private static final int RACES = 100;
 
-    /** So many objects of a collection are deleted at the same time. They share the store's commits; more would keep other clients waiting. */
+    /** The concurrency of a deletecollection. Concurrent deletes share commits, but more would delay other clients. */
     private static final int AT_ONCE = 2;
 
     private final AdmissionChain admission;
@@ -39,7 +39,7 @@ public final class Deleter {
         this.clock = clock;
     }
 
-    /** The same, for deletions that admission has seen in another form. */
+    /** Returns a deleter that skips admission, for deletes that were admitted as another request. */
     public Deleter withoutAdmission() {
         return new Deleter(AdmissionChain.NONE, hooks, authors, clock);
     }
@@ -49,7 +49,7 @@ public final class Deleter {
         return delete(target, target.name(), deletion, options);
     }
 
-    /** Removes an object whose stored value cannot be read, so that nothing can ask what it was: no admission, no finalizers, no hooks. */
+    /** Removes an object whose stored value is unreadable, and so bypasses admission, finalizers and hooks. */
     public Deleted deleteUnreadable(Target target) {
         CachedObject current = target.served().stored().cache().get(target.key());
         if (current == null) {
@@ -68,7 +68,7 @@ public final class Deleter {
         };
     }
 
-    /** Deletes an object; {@code name} is what the request calls it, which is nothing when a collection is deleted. */
+    /** Deletes an object. {@code name} is the name in the request, which is empty for a deletecollection. */
     private Deleted delete(Target target, String name, DeleteRequest deletion, WriteOptions options) {
         CachedObject current = target.served().stored().cache().get(target.key());
         warn(target, deletion, options);
@@ -106,7 +106,10 @@ public final class Deleter {
         }
     }
 
-    /** A request is warned of what its kind does when nothing is said, whether or not there is anything to delete. */
+    /**
+     * Warns about the kind's default deletion behavior if the request does not specify one, even if there is nothing to
+     * delete.
+     */
     private static void warn(Target target, DeleteRequest deletion, WriteOptions options) {
         String warning = rules(target).defaultDeletionWarning();
         if (deletion.propagation() == null && !warning.isEmpty()) {
@@ -114,7 +117,7 @@ public final class Deleter {
         }
     }
 
-    /** Deletes each of these, if it is still there. */
+    /** Deletes each of the objects that still exists. */
     public void deleteAll(Target collection, List<CachedObject> objects, DeleteRequest deletion, WriteOptions options) {
         warn(collection, deletion, options);
         objects.stream()
@@ -122,7 +125,7 @@ public final class Deleter {
                 .forEach(any -> {});
     }
 
-    /** Whether the object was still there. */
+    /** Returns whether the object still existed. */
     private boolean deletes(Target collection, CachedObject object, DeleteRequest deletion, WriteOptions options) {
         ServedVersion served = collection.served();
         Target one = Target.of(served, served.stored().namespaceOf(object.key()), object.name());

@@ -17,16 +17,16 @@ import tools.jackson.databind.node.ObjectNode;
  */
 sealed interface DeletionPlan {
 
-    /** It goes at once. */
+    /** Removes the object immediately. */
     record Remove() implements DeletionPlan {}
 
-    /** It is written with its deletion time first, and then goes: a graceful deletion without grace. */
+    /** Writes the deletion timestamp and then removes the object, for a graceful deletion with a zero grace period. */
     record MarkAndRemove(ObjectNode marked) implements DeletionPlan {}
 
-    /** It stays, with a deletion time, until finalizers or grace let it go. */
+    /** Sets the deletion timestamp, and keeps the object until its finalizers and grace period are done. */
     record Mark(ObjectNode marked) implements DeletionPlan {}
 
-    /** It is already on its way, and this request changes nothing. */
+    /** Does nothing, because the object is already terminating. */
     record Leave() implements DeletionPlan {}
 
     static DeletionPlan of(ObjectNode object, DeletionRules rules, DeleteRequest asked, Instant now) {
@@ -53,7 +53,7 @@ sealed interface DeletionPlan {
         return next.equals(object) ? new Leave() : new Mark(next);
     }
 
-    /** Whether a graceful deletion is under way that this request does not shorten. */
+    /** Returns whether a graceful deletion is in progress that this request does not shorten. */
     private static boolean isPending(ObjectNode object, long grace, DeleteRequest asked) {
         Meta meta = Meta.of(object);
         Long running = meta.deletionGracePeriodSeconds();
@@ -68,7 +68,7 @@ sealed interface DeletionPlan {
         if (meta.isTerminating()) {
             Long before = meta.deletionGracePeriodSeconds();
             if (before == null && grace == 0 && rules.finishesByUpdate(object)) {
-                // whoever marked itself is now deleted like anything else
+                // an object that its own kind marked as terminating is now deleted like any other
                 meta.node().put("deletionGracePeriodSeconds", 0);
             }
             if (before != null && grace < before) {

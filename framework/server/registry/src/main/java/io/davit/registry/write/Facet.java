@@ -2,12 +2,14 @@ package io.davit.registry.write;
 
 import tools.jackson.databind.node.ObjectNode;
 
-/** A part of an object that is written as an object of its own kind, as the replicas of a Deployment are as a Scale: admission sees that. */
+/**
+ * A part of an object that is written, and admitted, as a kind of its own, such as a Deployment's replicas as a Scale.
+ */
 public interface Facet {
 
-    /** What the part looks like by itself. */
+    /** Extracts the subresource object. */
     ObjectNode of(ObjectNode served);
 
-    /** Writes the part into its object. */
+    /** Writes the subresource object back into its parent. */
     void into(ObjectNode served, ObjectNode part);
 }

@@ -11,14 +11,14 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Records in an object who writes which of its fields. The server's own writes, which name no manager, leave the record alone. */
+/** Tracks field ownership in managedFields. Internal writes without a field manager leave them unchanged. */
 record FieldManagement(Catalog catalog) {
 
     /**
-     * Updates the managers in the working form.
+     * Updates the managed fields of an object in its working form.
      *
-     * @param old the object before; null when it is new
-     * @param now the present time, as timestamps show it
+     * @param old the existing object; null for a create
+     * @param now the current timestamp
      */
     void record(Target target, @Nullable ObjectNode old, ObjectNode object, WriteOptions options, String now) {
         if (options.fieldManager().isEmpty()) {
@@ -30,7 +30,7 @@ record FieldManagement(Catalog catalog) {
         ObjectNode after = codec.workingToServed(object.deepCopy());
         JsonNode sent = object.path("metadata").get("managedFields");
         if (sent != null) {
-            // an empty list says something here, which conversion and completion would drop
+            // an empty list is significant here, and conversion and defaulting would drop it
             Meta.of(after).node().set("managedFields", sent);
         }
         Manager writer = Manager.updater(
@@ -44,7 +44,7 @@ record FieldManagement(Catalog catalog) {
         }
     }
 
-    /** The change that an apply makes. */
+    /** Returns the update for a server-side apply. */
     Change apply(Target target, AppliedBody body, boolean force, WriteOptions options, String now) {
         return new Apply(target, body, force, options, new KindVersions(target, catalog), now);
     }

@@ -1,12 +1,12 @@
 package io.davit.registry.write;
 
-/** What becomes of fields that nobody knows or that come twice: {@code fieldValidation} of a request. */
+/** The {@code fieldValidation} parameter, which controls how unknown and duplicate fields are handled. */
 public enum FieldValidation {
     IGNORE,
     WARN,
     STRICT;
 
-    /** What the query's text asks for; what is unsaid warns. */
+    /** Parses the query parameter. The default is to warn. */
     public static FieldValidation of(String text) {
         return switch (text) {
             case "Ignore" -> IGNORE;

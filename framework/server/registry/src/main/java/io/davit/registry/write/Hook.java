@@ -3,20 +3,20 @@ package io.davit.registry.write;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What a kind needs done beside its own object: reserving an address for a Service, making a ServiceCIDR's addresses known. It acts
- * after admission and before validation, and is undone when the write does not come about.
+ * Side effects of writing a kind, such as allocating a Service's cluster IP or registering a ServiceCIDR. A hook runs
+ * after mutating admission and before validation, and is rolled back if the write fails.
  */
 public interface Hook {
 
     /** A hook that does nothing. */
     Hook NONE = new Hook() {};
 
-    /** Called before a new object is validated; may change it. Answers how to undo it. */
+    /** Called before a new object is validated, and may modify it. Returns the rollback action. */
     default Runnable beforeCreate(ObjectNode object, boolean dryRun) {
         return () -> {};
     }
 
-    /** Called before an update is validated; may change the object. Answers how to undo it. */
+    /** Called before an update is validated, and may modify the object. Returns the rollback action. */
     default Runnable beforeUpdate(ObjectNode object, ObjectNode old, boolean dryRun) {
         return () -> {};
     }
@@ -24,6 +24,6 @@ public interface Hook {
     /** Called after an update was stored. */
     default void updated(ObjectNode object, ObjectNode old) {}
 
-    /** Called after the object is gone from the store. */
+    /** Called after the object is removed from the store. */
     default void deleted(ObjectNode object) {}
 }

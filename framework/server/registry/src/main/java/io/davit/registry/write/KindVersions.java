@@ -12,12 +12,12 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The versions of the kind that a write is about. Versions of another group are not among them, also where it serves the same objects, as
- * it does for events.
+ * The versions of the kind being written. Versions in other groups are excluded even if they serve the same objects, as
+ * with Events.
  */
 record KindVersions(Target target, Catalog catalog) implements Versions {
 
-    /** A custom resource's version that is gone cannot be told from one that never was: objects are not converted to it. */
+    /** A removed CRD version is treated like an unknown one: objects are not converted to it. */
     @Override
     public @Nullable Type type(String apiVersion) {
         ServedVersion served = served(apiVersion);

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.UUID;
 import tools.jackson.databind.node.ObjectNode;
 
-/** What the server alone writes into the metadata of a new object: uid, time, a generated name. */
+/** Sets the server-generated metadata of a new object: UID, creation timestamp and generated name. */
 final class NewMetadata {
 
     private static final List<String> SERVER_FIELDS =
@@ -20,7 +20,10 @@ final class NewMetadata {
         this.clock = clock;
     }
 
-    /** Drops what only the server writes. A resourceVersion stays: it is refused, but only when the object would be stored. */
+    /**
+     * Clears the server-generated fields. A resourceVersion is kept, and rejected just before the object would be
+     * stored.
+     */
     void wipe(ObjectNode object) {
         Meta.of(object).node().remove(SERVER_FIELDS);
     }
@@ -35,7 +38,7 @@ final class NewMetadata {
         }
     }
 
-    /** The present second, as timestamps show it. */
+    /** Returns the current timestamp, with second precision. */
     String now() {
         return clock.instant().truncatedTo(ChronoUnit.SECONDS).toString();
     }

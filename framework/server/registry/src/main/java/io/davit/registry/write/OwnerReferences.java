@@ -10,15 +10,15 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Owner references that say the same as another are dropped before anything else happens. */
+/** Removes duplicate owner references at the start of a write. */
 final class OwnerReferences {
 
     private OwnerReferences() {}
 
     /**
-     * Drops them in place, and warns of their owners' uids.
+     * Removes duplicates in place, and sends a warning with their UIDs.
      *
-     * @param sent whether they came like this from the client, and are not the outcome of a patch
+     * @param sent whether the client sent the duplicates, rather than a patch producing them
      */
     static void dropDuplicates(ObjectNode object, boolean sent, Consumer<String> warn) {
         if (!(object.path("metadata").path("ownerReferences") instanceof ArrayNode owners)) {

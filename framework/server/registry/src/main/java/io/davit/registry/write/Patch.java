@@ -16,34 +16,37 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
-/** A patch that was read from a request body and can be applied again and again. */
+/** A parsed patch, which can be applied repeatedly. */
 public sealed interface Patch {
 
-    /** A Scale has no lists, so its schema says nothing that a strategic merge needs. */
+    /** A Scale has no lists, so a strategic merge needs no schema details. */
     Schema SCALE = Schema.builder().type("object").build();
 
     ObjectNode applyTo(ObjectNode object);
 
     /**
-     * What a refusal shows of the patch: usually the patched object.
+     * Returns the text that represents the patch in an error, usually the patched object.
      *
-     * @param object as {@link Reading#written} has it
+     * @param object the patched object, as returned by {@link Reading#written}
      */
     String shown(ObjectNode object);
 
-    /** Why the outcome of this patch is no object of its kind, where that is told in other words than a decoder's; empty when it is. */
+    /**
+     * Returns why the patched object is invalid, if this patch type words that differently from the decoder; otherwise
+     * empty.
+     */
     default String problem(ObjectNode patched, Reading kind) {
         return "";
     }
 
-    /** What strict decoding minds in the patch's own text, such as a key that comes twice. */
+    /** Returns the strict decoding errors of the patch itself, such as duplicate keys. */
     List<String> problems();
 
     static Patch parse(String mediaType, byte[] document, ServedVersion served) {
         return parse(mediaType, document, served, served.codec().patchSchema());
     }
 
-    /** A patch of the resource's scale, which knows strategic merge patches where the resource does. */
+    /** Parses a patch for the scale subresource, which supports strategic merge patches if its resource does. */
     static Patch parseForScale(String mediaType, byte[] document, ServedVersion served) {
         return parse(mediaType, document, served, served.definition().custom() ? null : SCALE);
     }
@@ -62,7 +65,7 @@ public sealed interface Patch {
         };
     }
 
-    /** A document that is no patch is refused when it is applied: a missing object is told of first. */
+    /** Defers a parse error until the patch is applied, so that a missing object is reported first. */
     private static Patch readable(Supplier<Patch> document) {
         try {
             return document.get();
@@ -81,7 +84,7 @@ public sealed interface Patch {
                         Reason.UNSUPPORTED_MEDIA_TYPE, "415: Unsupported Media Type", Details.of("", "", ""));
     }
 
-    /** A document that is no patch. */
+    /** A patch that could not be parsed. */
     record Unreadable(ApiException why) implements Patch {
         @Override
         public ObjectNode applyTo(ObjectNode object) {
@@ -122,7 +125,7 @@ public sealed interface Patch {
         }
     }
 
-    /** Kubernetes' own, for kinds whose schema says how lists merge. */
+    /** A strategic merge patch, for kinds whose schema defines how lists are merged. */
     record Strategic(StrategicMergePatch patch, Schema schema) implements Patch {
         @Override
         public ObjectNode applyTo(ObjectNode object) {

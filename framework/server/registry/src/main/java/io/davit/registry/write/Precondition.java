@@ -6,12 +6,12 @@ import io.davit.model.error.ApiException;
 import io.davit.model.meta.Meta;
 import tools.jackson.databind.node.ObjectNode;
 
-/** What must be true of the present object for a write to go on; empty strings ask for nothing. */
+/** The preconditions of a write. An empty string is not checked. */
 public record Precondition(String uid, String resourceVersion) {
 
     public static final Precondition NONE = new Precondition("", "");
 
-    /** Refuses with a conflict where it is not met. The message names the kind, as upstream's does. */
+    /** Throws a conflict if a precondition fails. The message names the kind, as in upstream. */
     public void check(ObjectNode present, GroupVersionKind kind, String name) {
         Meta meta = Meta.of(present);
         if (!uid.isEmpty() && !uid.equals(meta.uid())) {
@@ -22,7 +22,7 @@ public record Precondition(String uid, String resourceVersion) {
         }
     }
 
-    /** The same for kinds whose deletion is a matter of their own, in the words that those use. */
+    /** Checks the UID for kinds with their own deletion logic, which use a different message. */
     void checkUid(ObjectNode present, GroupResource resource, String name) {
         String actual = Meta.of(present).uid();
         if (!uid.isEmpty() && !uid.equals(actual)) {

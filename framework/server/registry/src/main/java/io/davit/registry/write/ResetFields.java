@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What a write leaves as it is whatever the client sends, and what its writer therefore does not own: the status when the main resource
- * is written, everything else when the status is.
+ * The fields that a write ignores, and that its manager therefore does not own: the status for the main resource, and
+ * everything else for the status subresource.
  */
 final class ResetFields {
 
@@ -17,7 +17,7 @@ final class ResetFields {
     private static final FieldSet SPEC = FieldSet.ofFields("spec");
     private static final FieldSet SPEC_AND_METADATA = FieldSet.ofFields("spec", "metadata");
 
-    /** Groups all of whose status writes leave the metadata alone. */
+    /** The groups in which all status writes preserve the metadata. */
     private static final Set<String> KEEP_METADATA = Set.of(
             "resource.k8s.io",
             "flowcontrol.apiserver.k8s.io",
@@ -26,7 +26,7 @@ final class ResetFields {
             "admissionregistration.k8s.io",
             "storagemigration.k8s.io");
 
-    /** Status writes that leave more alone, or less, than the spec. */
+    /** The status writes that reset other fields than just the spec. */
     private static final Map<GroupResource, FieldSet> STATUS_WRITES = Map.of(
             new GroupResource("apps", "deployments"),
             FieldSet.ofFields("spec", "metadata.labels"),
@@ -58,7 +58,7 @@ final class ResetFields {
             case "approval" -> FieldSet.ofFields("spec", "status.certificate");
             case "" -> {
                 boolean status = target.served().definition().subresource("status") != null;
-                // what is requested of a signer never changes, so nobody owns it
+                // the spec of a CertificateSigningRequest is immutable, so it has no manager
                 yield requests ? FieldSet.ofFields("spec", "status") : status ? STATUS : NOTHING;
             }
             default -> STATUS;

@@ -4,24 +4,24 @@ import io.davit.model.error.ApiException;
 import io.davit.model.error.Reason;
 
 /**
- * How large objects may be, in bytes as they are stored: every request and every write that follows handles all of them. More fits here
- * than on a cluster on etcd, but whoever moves on must know.
+ * Limits the stored size of objects, which affects the cost of every later request. The limit is higher than etcd's, so
+ * a warning flags objects that would not fit in an etcd-backed cluster.
  *
  * @see <a href="https://etcd.io/docs/v3.6/dev-guide/limit/">etcd, system limits</a>
  */
 final class SizeLimits {
 
-    /** As much as a request may bring. */
+    /** The maximum size of a request body. */
     private static final int MOST = 3 * 1024 * 1024;
 
-    /** What an update may add, so that a status or a finalizer finds its place in the largest of objects. */
+    /** The headroom for updates, so that a status or finalizer can be added to an object of the maximum size. */
     private static final int ROOM_TO_GROW = 64 * 1024;
 
     private static final int MOST_ON_ETCD = 3 * 1024 * 1024 / 2;
 
     private volatile boolean asOnEtcd;
 
-    /** From now on refuses what a cluster on etcd would refuse, rather than to warn of it. */
+    /** Rejects objects that exceed etcd's limit, instead of warning about them. */
     void refuseAsOnEtcd() {
         asOnEtcd = true;
     }

@@ -4,12 +4,12 @@ import io.davit.model.GroupVersionKind;
 import io.davit.model.error.ApiException;
 import io.davit.registry.resource.Decoded;
 
-/** What becomes of fields that strict decoding minds. */
+/** Reports strict decoding errors. */
 public final class Strictness {
 
     private Strictness() {}
 
-    /** Warns or refuses, as the request asked. */
+    /** Warns or rejects according to {@code fieldValidation}. */
     public static void apply(GroupVersionKind kind, Decoded decoded, WriteOptions options) {
         if (decoded.strictError().isEmpty()) {
             return;

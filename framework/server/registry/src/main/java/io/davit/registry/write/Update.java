@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** One try to store an update. */
+/** One attempt to update an object. */
 final class Update extends WriteSteps {
 
     static final String MODIFIED =
@@ -50,7 +50,7 @@ final class Update extends WriteSteps {
         this.facet = request.facet();
     }
 
-    /** Computes the new object from the present one. */
+    /** Computes the new object from the current one. */
     static Update of(WriteContext context, UpdateRequest request, Strategy strategy, CachedObject current) {
         Target target = request.target();
         VersionCodec codec = target.served().codec();
@@ -61,7 +61,7 @@ final class Update extends WriteSteps {
         return new Update(context, request, strategy, current, old, codec.servedToWorking(changed));
     }
 
-    /** The version and uid that the client has seen, and the name and namespace that it means. */
+    /** Checks the resourceVersion, UID, name and namespace that the client sent. */
     @Override
     void identify() {
         OwnerReferences.dropDuplicates(object, put, options.warn());
@@ -104,7 +104,7 @@ final class Update extends WriteSteps {
         requireNamespace(target, Meta.of(object));
     }
 
-    /** What mutating admission has made of a part goes back into the whole. */
+    /** Copies admission's changes to the subresource object back into its parent. */
     private void takeBack(@Nullable ObjectNode part) {
         if (facet == null || part == null) {
             return;
@@ -118,7 +118,7 @@ final class Update extends WriteSteps {
         }
     }
 
-    /** Keeps what a client may leave out because only the server sets it. */
+    /** Carries over the server-generated metadata, which clients may omit. */
     @Override
     void completeMetadata() {
         ObjectNode now = Meta.of(object).node();
@@ -128,7 +128,7 @@ final class Update extends WriteSteps {
                 now.set(field, was.get(field));
             }
         }
-        // who does not say which version she means gets the present one, as validating admission then sees
+        // an unconditional update gets the current resourceVersion, which validating admission then sees
         Meta meta = Meta.of(object);
         if (meta.resourceVersion().isEmpty() || meta.resourceVersion().equals("0")) {
             meta.resourceVersion(Long.toString(current.revision()));
@@ -175,7 +175,7 @@ final class Update extends WriteSteps {
         return outcome;
     }
 
-    /** Whether the last finalizer of an object under deletion has just gone. */
+    /** Returns whether this update removes the last finalizer of a terminating object. */
     private boolean isFinished() {
         Meta meta = Meta.of(object);
         Long grace = meta.deletionGracePeriodSeconds();
@@ -187,7 +187,7 @@ final class Update extends WriteSteps {
 
     private boolean isUnchanged() {
         if (bytes.length != StoredJson.lengthWithoutRevision(current.size(), current.revision())) {
-            return false; // most updates: they need not be parsed for it
+            return false; // fast path that avoids parsing the stored object
         }
         ObjectNode stored = current.tree();
         Meta.of(stored).resourceVersion("");
@@ -205,7 +205,7 @@ final class Update extends WriteSteps {
         }
     }
 
-    /** Of a subresource with a kind of its own, admission sees that. */
+    /** For a subresource with a kind of its own, admission sees the subresource object. */
     @Override
     Attributes attributes() {
         return facet == null
@@ -225,7 +225,7 @@ final class Update extends WriteSteps {
         } else if (options.dryRun()) {
             json = Answers.unstored(served, object, bytes, Long.toString(revision));
         } else if (isFinished()) {
-            // what an update has deleted keeps the version it was last stored with
+            // an object that an update deletes keeps its last stored resourceVersion
             json = Answers.unstored(served, object, bytes, Long.toString(current.revision()));
         } else {
             json = Answers.stored(served, object, bytes, revision);

@@ -4,12 +4,12 @@ import io.davit.registry.request.Target;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a client wants done to an object that is there.
+ * A request to update an existing object.
  *
- * @param change computes the new object from the present one; it is called again after a lost race
- * @param precondition what the present object must be
- * @param put whether the whole object comes from the client: then its uid is a precondition, and it may be created
- * @param facet what admission sees instead of the object; null when it sees that
+ * @param change computes the new object from the current one; called again after a conflict
+ * @param precondition the preconditions on the current object
+ * @param put whether the client sent the whole object, in which case its UID is a precondition and it may be created
+ * @param facet the subresource view that admission sees; null for the object itself
  */
 record UpdateRequest(
         Target target,

@@ -6,9 +6,9 @@ import io.davit.registry.request.Target;
 import java.util.Map;
 
 /**
- * What all writes share.
+ * The dependencies that all writes share.
  *
- * @param hooks by resource
+ * @param hooks the write hooks by resource
  */
 record WriteContext(
         AdmissionChain admission,
@@ -18,7 +18,7 @@ record WriteContext(
         SizeLimits limits,
         Authors authors) {
 
-    /** What the kind needs done beside its own object. */
+    /** Returns the write hook for a resource. */
     Hook hook(Target target) {
         return hooks.getOrDefault(target.groupResource(), Hook.NONE);
     }

@@ -13,14 +13,14 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What goes with a write beside its object.
+ * The options and context of a write.
  *
- * @param fieldManager who is recorded as the writer; empty when nobody is
- * @param dryRun everything but the storing
- * @param sent the options as the request sent them, for admission to see
- * @param warn takes texts for {@code Warning} headers
- * @param annotate takes keys and values for the request's audit event
- * @param deadline after which nothing is stored any more
+ * @param fieldManager the field manager; empty for none
+ * @param dryRun whether to run every step except storing
+ * @param sent the options as sent, for admission
+ * @param warn receives warnings for the client
+ * @param annotate receives audit annotations
+ * @param deadline the time after which nothing is stored
  */
 public record WriteOptions(
         boolean dryRun,
@@ -34,7 +34,7 @@ public record WriteOptions(
 
     private static final String META = "meta.k8s.io/v1";
 
-    /** Options of a request that may take as long as it wants. */
+    /** Creates options without a deadline. */
     public WriteOptions(
             boolean dryRun,
             FieldValidation fieldValidation,
@@ -46,7 +46,7 @@ public record WriteOptions(
         this(dryRun, fieldValidation, fieldManager, caller, sent, warn, annotate, Deadline.NONE);
     }
 
-    /** Options of which admission sees no more than what they mean here, of a request that nobody audits. */
+    /** Creates options for an unaudited request. Admission sees only the options given here. */
     public WriteOptions(
             boolean dryRun,
             FieldValidation fieldValidation,
@@ -64,38 +64,38 @@ public record WriteOptions(
         return shown;
     }
 
-    /** A write of the server's own. */
+    /** Returns the options for an internal write. */
     public static WriteOptions system() {
         return system("");
     }
 
-    /** A write of the server's own, under the name of one of its parts. */
+    /** Returns the options for an internal write with a field manager. */
     public static WriteOptions system(String fieldManager) {
         return new WriteOptions(false, FieldValidation.IGNORE, fieldManager, Caller.SYSTEM, warning -> {});
     }
 
-    /** The same write, of which nobody is recorded as the manager. */
+    /** Returns a copy without a field manager. */
     public WriteOptions unmanaged() {
         return new WriteOptions(dryRun, fieldValidation, "", caller, sent, warn, annotate, deadline);
     }
 
-    /** The same write, as a dry run or not. */
+    /** Returns a copy with the given dry-run setting. */
     public WriteOptions dryRun(boolean wanted) {
         return new WriteOptions(wanted, fieldValidation, fieldManager, caller, sent, warn, annotate, deadline);
     }
 
-    /** The same write with these options shown to admission. */
+    /** Returns a copy with the options object that admission sees. */
     public WriteOptions sent(ObjectNode shown) {
         return new WriteOptions(dryRun, fieldValidation, fieldManager, caller, shown, warn, annotate, deadline);
     }
 
-    /** The write as admission sees it. */
+    /** Returns the admission attributes of the write. */
     public Attributes attributes(
             Operation operation, Target target, @Nullable ObjectNode object, @Nullable ObjectNode old) {
         return attributes(operation, target, target.name(), object, old);
     }
 
-    /** The write as admission sees it, under the name that the request knows. */
+    /** Returns the admission attributes of the write, with the name from the request. */
     Attributes attributes(
             Operation operation, Target target, String name, @Nullable ObjectNode object, @Nullable ObjectNode old) {
         return new Attributes(

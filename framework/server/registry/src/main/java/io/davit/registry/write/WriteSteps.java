@@ -17,10 +17,10 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
-/** One try to write an object: a lost race is another try, on the newer object. */
+/** One attempt to write an object. A conflict starts a new attempt on the latest revision. */
 abstract sealed class WriteSteps permits Creation, Update {
 
-    /** The way of an object from its request to the store. */
+    /** The steps of a write, in order. */
     private static final List<Consumer<WriteSteps>> STEPS = List.of(
             WriteSteps::identify,
             WriteSteps::fillDefaults,
@@ -45,16 +45,18 @@ abstract sealed class WriteSteps permits Creation, Update {
     /** The object in its working form; steps change it in place. */
     final ObjectNode object;
 
-    /** The object before; null when it is new. */
+    /** The existing object; null for a create. */
     final @Nullable ObjectNode before;
 
-    /** What was written, or would have been. */
+    /** The bytes that were written, or would have been in a dry run. */
     byte[] bytes = {};
 
     private Runnable undo = () -> {};
     private Outcome outcome = new Outcome.Stale(null);
 
-    /** @param strategy the kind's, or that of the subresource */
+    /**
+     * @param strategy the strategy of the kind or subresource
+     */
     WriteSteps(
             WriteContext context,
             Target target,
@@ -72,7 +74,7 @@ abstract sealed class WriteSteps permits Creation, Update {
         this.options = options;
     }
 
-    /** Takes the object all the way. What was reserved for it is given back when it is not stored in the end. */
+    /** Runs all steps. Reservations are rolled back if the object is not stored. */
     final Outcome run() {
         try {
             STEPS.forEach(step -> step.accept(this));
@@ -88,7 +90,7 @@ abstract sealed class WriteSteps permits Creation, Update {
         return outcome;
     }
 
-    /** The client is told why the write failed, even where this fails, too. */
+    /** Rolls back reservations. The client gets the original error even if the rollback fails. */
     private void giveBack(Throwable cause) {
         try {
             undo.run();
@@ -97,7 +99,7 @@ abstract sealed class WriteSteps permits Creation, Update {
         }
     }
 
-    /** Checks that the client means this object, in the state that it is in. */
+    /** Checks the object's identity and preconditions. */
     abstract void identify();
 
     private void fillDefaults() {
@@ -115,10 +117,10 @@ abstract sealed class WriteSteps permits Creation, Update {
         requireNamespace(target, Meta.of(object));
     }
 
-    /** Sets what only the server writes. */
+    /** Sets the server-generated metadata. */
     abstract void completeMetadata();
 
-    /** Takes what the object needs beside itself, such as the addresses of a Service. */
+    /** Reserves external resources, such as a Service's cluster IP. */
     private void reserve() {
         if (target.subresource().isEmpty()) {
             Hook hook = context.hook(target);
@@ -128,7 +130,7 @@ abstract sealed class WriteSteps permits Creation, Update {
         }
     }
 
-    /** Undoes what a client may not change. */
+    /** Resets the fields that a client may not change. */
     abstract void prepare();
 
     private void validate() {
@@ -140,7 +142,7 @@ abstract sealed class WriteSteps permits Creation, Update {
         }
     }
 
-    /** Collects everything that is wrong with the object and its metadata. */
+    /** Collects all validation errors of the object and its metadata. */
     abstract void validate(FieldErrors errors);
 
     private void warn() {
@@ -158,13 +160,13 @@ abstract sealed class WriteSteps permits Creation, Update {
         try {
             outcome = compareAndSet();
         } catch (UnknownOutcomeException e) {
-            // The object may be there, and need what was reserved for it.
+            // The write may have succeeded, so keep the reservations.
             undo = () -> {};
             throw e;
         }
     }
 
-    /** Writes a key, and notes the author of the new revision. */
+    /** Writes a key and records the author of the new revision. */
     final Outcome write(String key, long expected, byte @Nullable [] value) {
         return context.authors().write(served.stored().store(), key, expected, value, options);
     }
@@ -172,13 +174,15 @@ abstract sealed class WriteSteps permits Creation, Update {
     /** Writes {@link #bytes}, unless this is a dry run or nothing has changed. */
     abstract Outcome compareAndSet();
 
-    /** Called when the object is in the store. */
+    /** Called after the object is stored. */
     void stored() {}
 
-    /** The write as admission sees it. */
+    /** Returns the admission attributes of the write. */
     abstract Attributes attributes();
 
-    /** The group is the stored version's: an event is refused in the words of the core group, through whichever it came. */
+    /**
+     * Uses the storage version's group, so errors for an Event name the core group regardless of the request's group.
+     */
     private ApiException invalid(FieldErrors errors) {
         String version = object.path("apiVersion").asString("");
         int slash = version.indexOf('/');

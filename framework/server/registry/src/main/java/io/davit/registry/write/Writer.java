@@ -25,8 +25,8 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * Creates and updates objects of every kind.
  *
- * <p>{@link WriteSteps} has the steps of each write. A lost race takes them again, on the newer object. Updates that change nothing are answered
- * without a write.
+ * <p>{@link WriteSteps} defines the steps of a write, which are retried on the latest revision after a conflict. No-op
+ * updates are not stored.
  */
 public final class Writer {
 
@@ -35,7 +35,9 @@ public final class Writer {
 
     private final WriteContext context;
 
-    /** @param hooks by resource; entries may still be added while nothing is written */
+    /**
+     * @param hooks the write hooks by resource; entries may be added while no write is running
+     */
     public Writer(
             AdmissionChain admission, Map<GroupResource, Hook> hooks, Catalog catalog, Authors authors, Clock clock) {
         this(new WriteContext(
@@ -46,7 +48,7 @@ public final class Writer {
         this.context = context;
     }
 
-    /** The same, for writes that admission has seen in another form. */
+    /** Returns a writer that skips admission, for writes that were admitted as another request. */
     public Writer withoutAdmission() {
         return new Writer(new WriteContext(
                 AdmissionChain.NONE,
@@ -57,7 +59,7 @@ public final class Writer {
                 context.authors()));
     }
 
-    /** From now on refuses objects that a cluster on etcd would refuse for their size. */
+    /** Rejects objects that exceed etcd's size limit from now on. */
     public void refuseAsOnEtcd() {
         context.limits().refuseAsOnEtcd();
     }
@@ -70,7 +72,7 @@ public final class Writer {
         return create(target, decoded.object(), options);
     }
 
-    /** Reads an object that is answered but never stored, such as a review, with its manager recorded. */
+    /** Decodes an object that is returned but never stored, such as a review, and records its field manager. */
     public ObjectNode read(Target target, Body body, WriteOptions options) {
         VersionCodec codec = target.served().codec();
         Decoded decoded = codec.decode(body);
@@ -88,18 +90,20 @@ public final class Writer {
     /**
      * Replaces or patches an object.
      *
-     * @param change computes the new object from the present one; it is called again after a lost race
-     * @param precondition what the present object must be
-     * @param put whether the whole object comes from the client: then its uid is a precondition, and it may be created
+     * @param change computes the new object from the current one; called again after a conflict
+     * @param precondition the preconditions on the current object
+     * @param put whether the client sent the whole object, in which case its UID is a precondition and it may be
+     *     created
      */
     public Written update(Target target, Change change, Precondition precondition, boolean put, WriteOptions options) {
         return update(target, change, precondition, put, null, options);
     }
 
     /**
-     * As {@link #update(Target, Change, Precondition, boolean, WriteOptions)}, through a subresource with a kind of its own.
+     * As {@link #update(Target, Change, Precondition, boolean, WriteOptions)}, through a subresource with a kind of its
+     * own.
      *
-     * @param facet what admission sees instead of the object
+     * @param facet the subresource view that admission sees instead of the object
      */
     public Written update(
             Target target,
@@ -146,9 +150,9 @@ public final class Writer {
     }
 
     /**
-     * Applies a configuration.
+     * Performs a server-side apply.
      *
-     * @param force whether fields are taken from their owners
+     * @param force whether to take ownership of conflicting fields
      */
     public Written apply(Target target, AppliedBody body, boolean force, WriteOptions options) {
         Change change = context.managers()
@@ -166,7 +170,7 @@ public final class Writer {
         return new Creation(context, target, object, request.options());
     }
 
-    /** The present time, as timestamps show it. */
+    /** Returns the current timestamp. */
     public String now() {
         return context.metadata().now();
     }

@@ -1,7 +1,7 @@
 package io.davit.registry.write;
 
 /**
- * The answer to a write.
+ * The result of a write.
  *
  * @param json the object in the served version, with its resourceVersion
  * @param created whether it is new

@@ -1,4 +1,4 @@
-/** The way of a write: from a body or a patch to a revision. */
+/** The write path, from a request body or patch to a stored revision. */
 @NullMarked
 package io.davit.registry.write;
 

@@ -4,7 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.LongSupplier;
 
-/** Token buckets under one limit. Of too many, those are forgotten that nobody has used for longest: they would be full anyway, or nearly so. */
+/** An LRU cache of token buckets that share one rate. Evicted buckets would be full or nearly full anyway. */
 final class Buckets {
 
     private static final double SECOND = 1e9;
@@ -13,7 +13,7 @@ final class Buckets {
     private final LongSupplier nanos;
     private final Map<String, Bucket> buckets;
 
-    /** How many events are left, as of when. */
+    /** The remaining tokens at a point in time. */
     private record Bucket(double left, long at) {}
 
     Buckets(EventLimit limit, LongSupplier nanos) {

@@ -7,15 +7,15 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * How many Events may be written.
+ * A rate limit for Events.
  *
- * @param perSecond on average
- * @param burst at once, after a rest
- * @param remembered of how many namespaces, users or objects the last events are remembered
+ * @param perSecond the sustained rate
+ * @param burst the burst size
+ * @param remembered how many namespaces, users or objects are tracked
  */
 public record EventLimit(Type type, int perSecond, int burst, int remembered) {
 
-    /** Whose events are counted together. */
+    /** The key by which Events are grouped. */
     public enum Type {
         SERVER("Server"),
         NAMESPACE("Namespace"),
@@ -52,7 +52,7 @@ public record EventLimit(Type type, int perSecond, int burst, int remembered) {
                     .collect(Collectors.joining());
         }
 
-        /** As configuration files write it. */
+        /** Returns the name used in configuration files. */
         @Override
         public String toString() {
             return word;

@@ -12,9 +12,10 @@ import java.util.stream.Collectors;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Refuses Events of which there are too many. Off by default.
+ * Rejects Events that exceed a rate limit. Disabled by default.
  *
- * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/admission-controllers/#eventratelimit">EventRateLimit</a>
+ * @see <a
+ *     href="https://kubernetes.io/docs/reference/access-authn-authz/admission-controllers/#eventratelimit">EventRateLimit</a>
  */
 public final class EventRateLimit implements AdmissionPlugin {
 
@@ -23,7 +24,9 @@ public final class EventRateLimit implements AdmissionPlugin {
 
     private final List<Buckets> limits;
 
-    /** @param nanos a clock */
+    /**
+     * @param nanos a monotonic clock
+     */
     public EventRateLimit(List<EventLimit> limits, LongSupplier nanos) {
         this.limits = limits.stream().map(limit -> new Buckets(limit, nanos)).toList();
     }

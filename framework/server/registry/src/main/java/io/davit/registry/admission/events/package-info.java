@@ -1,4 +1,4 @@
-/** Limits how many Events are written. */
+/** The EventRateLimit admission plugin. */
 @NullMarked
 package io.davit.registry.admission.events;
 

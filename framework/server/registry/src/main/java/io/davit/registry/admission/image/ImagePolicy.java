@@ -4,18 +4,18 @@ import java.time.Duration;
 import java.util.Map;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Says whether images may run. Asking another server is the business of the HTTP side. */
+/** Decides whether images may run. The API server module implements the webhook call. */
 public interface ImagePolicy {
 
-    /** Where nobody has said whom to ask, nothing may run. */
+    /** Denies all images, for use when no backend is configured. */
     ImagePolicy MISSING = (spec, patience) ->
             new Verdict("ImagePolicyWebhook has no settings: it does not know whom to ask", Map.of());
 
     /**
-     * The answer.
+     * The decision.
      *
-     * @param refusal why one of the images may not run; empty when all may
-     * @param notes for the audit event of the request
+     * @param refusal why an image is denied; empty if all are allowed
+     * @param notes audit annotations for the request
      */
     record Verdict(String refusal, Map<String, String> notes) {
 
@@ -25,10 +25,10 @@ public interface ImagePolicy {
     }
 
     /**
-     * Asked on a thread that may wait.
+     * Reviews the images of a pod. May block.
      *
-     * @param spec of an ImageReview
-     * @param patience how long the answer may take
+     * @param spec the spec of an ImageReview
+     * @param patience the timeout
      */
     Verdict judge(ObjectNode spec, Duration patience);
 }

@@ -11,9 +11,11 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Lets no pod run an image that another server refuses. Off by default. {@code ImageReviews} in the API server asks that server.
+ * Rejects pods whose images a backend denies. Disabled by default. {@code ImageReviews} in the API server calls the
+ * backend.
  *
- * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/admission-controllers/#imagepolicywebhook">ImagePolicyWebhook</a>
+ * @see <a
+ *     href="https://kubernetes.io/docs/reference/access-authn-authz/admission-controllers/#imagepolicywebhook">ImagePolicyWebhook</a>
  */
 public final class ImagePolicyWebhook implements AdmissionPlugin {
 
@@ -21,7 +23,7 @@ public final class ImagePolicyWebhook implements AdmissionPlugin {
     private static final String ADDED = "ephemeralcontainers";
     private static final String NOTES = "imagepolicywebhook.image-policy.k8s.io/";
 
-    /** A pod's annotations with this in their names are for the other server. */
+    /** Pod annotations whose keys contain this are sent to the backend. */
     private static final String ITS_ANNOTATIONS = ".image-policy.k8s.io/";
 
     private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -53,7 +55,7 @@ public final class ImagePolicyWebhook implements AdmissionPlugin {
         }
         ImagePolicy.Verdict verdict =
                 policy.judge(spec(attributes, pod, part), attributes.deadline().left(PATIENCE));
-        // a client without patience must not get what is allowed where nobody answers
+        // a client must not be able to trigger fail-open with a short timeout
         attributes.deadline().check();
         verdict.notes().forEach((key, text) -> attributes.annotate().accept(NOTES + key, text));
         if (!verdict.refusal().isEmpty()) {

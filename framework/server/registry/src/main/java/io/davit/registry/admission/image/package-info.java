@@ -1,4 +1,4 @@
-/** Which images pods may run, as another server says. */
+/** The ImagePolicyWebhook admission plugin. */
 @NullMarked
 package io.davit.registry.admission.image;
 

@@ -8,7 +8,7 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/** No capabilities are added that containers do not usually have. */
+/** Forbids adding capabilities beyond the default set. */
 final class AddedCapabilities {
 
     static final Check CHECK = Check.baseline("capabilities_baseline").since(0, AddedCapabilities::check);
@@ -35,7 +35,7 @@ final class AddedCapabilities {
         return problem.isEmpty() ? null : new Violation("non-default capabilities", problem);
     }
 
-    /** What is wrong with what containers add; empty when they add only what is allowed. */
+    /** Describes the disallowed capabilities that containers add; empty if there are none. */
     static String beyond(Pod pod, Set<String> allowed) {
         SortedSet<String> added = new TreeSet<>();
         List<String> bad = pod.containersWith(context -> {

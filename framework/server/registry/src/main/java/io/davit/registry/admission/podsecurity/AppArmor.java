@@ -9,7 +9,7 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/** AppArmor may not be switched off, by field or by the annotation of old. */
+/** Forbids disabling AppArmor, by field or by the deprecated annotation. */
 final class AppArmor {
 
     static final Check CHECK = Check.baseline("appArmorProfile").since(0, AppArmor::check);

@@ -6,12 +6,12 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A rule and its history.
+ * A Pod Security check, with one rule per policy version.
  *
  * @param id upstream's name, by which checks are ordered
- * @param level the first level that it belongs to
- * @param replaces the check of the level before that is not needed beside this one; empty when there is none
- * @param rules by the minor version that each came with
+ * @param level the lowest level that includes the check
+ * @param replaces the ID of the lower-level check that this one overrides; empty if there is none
+ * @param rules the rules, by the minor version that introduced them
  */
 record Check(String id, Level level, String replaces, NavigableMap<Long, Rule> rules) {
 
@@ -27,14 +27,14 @@ record Check(String id, Level level, String replaces, NavigableMap<Long, Rule> r
         return new Check(id, level, other, rules);
     }
 
-    /** The same check with another rule from a version on. */
+    /** Returns a copy with a rule that applies from the given version. */
     Check since(long minor, Rule rule) {
         NavigableMap<Long, Rule> more = new TreeMap<>(rules);
         more.put(minor, rule);
         return new Check(id, level, replaces, more);
     }
 
-    /** The rule as of a version; null when there was none yet. */
+    /** Returns the rule for a version, or null if the check did not exist yet. */
     @Nullable
     Rule at(long minor) {
         Map.Entry<Long, Rule> found = rules.floorEntry(minor);

@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
-/** All checks, as of every version, in the order in which they are told about. */
+/** All checks for all versions, in reporting order. */
 final class Checks {
 
     private static final List<Check> ALL = List.of(
@@ -34,7 +34,7 @@ final class Checks {
             .sorted(Comparator.comparing(Check::level).thenComparing(Check::id))
             .toList();
 
-    /** Nothing has changed since, so this one is the latest. */
+    /** The latest minor version that changed a check. */
     private static final long NEWEST =
             ALL.stream().mapToLong(check -> check.rules().lastKey()).max().orElse(0);
 
@@ -43,7 +43,7 @@ final class Checks {
 
     private Checks() {}
 
-    /** What a standard finds wrong with a pod. */
+    /** Evaluates a pod against a level and version. */
     static Findings find(Standard standard, Pod pod) {
         return new Findings(rules(standard).stream()
                 .map(rule -> rule.check(pod))

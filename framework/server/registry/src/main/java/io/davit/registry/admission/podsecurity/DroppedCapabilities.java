@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** All capabilities are dropped, and only the one to use ports of the system may be added. */
+/** Requires dropping all capabilities, and allows adding only {@code NET_BIND_SERVICE}. */
 final class DroppedCapabilities {
 
     static final Check CHECK = Check.restricted("capabilities_restricted")

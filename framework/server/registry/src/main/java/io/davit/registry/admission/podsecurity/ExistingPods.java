@@ -12,8 +12,8 @@ import java.util.function.Supplier;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Tells which pods of a namespace would be refused by what is enforced from now on. Pods of the same controller are alike, so the
- * first one of each comes first, for there is an end to time and number.
+ * Reports the existing pods in a namespace that violate a new enforce level. The check is limited in time and pod
+ * count, so one pod of each controller is checked first.
  */
 public final class ExistingPods {
 
@@ -32,11 +32,11 @@ public final class ExistingPods {
     }
 
     /**
-     * The warnings; those that begin with a pod's name are sorted.
+     * Returns the warnings, with the per-pod ones sorted.
      *
-     * @param settings say whose pods are fine in any case
-     * @param pods all pods of the namespace; each is asked for when its turn comes
-     * @param nanos a clock
+     * @param settings the exemptions
+     * @param pods all pods in the namespace, each parsed lazily
+     * @param nanos a monotonic clock
      */
     public static List<String> warnings(
             String namespace,
@@ -49,7 +49,7 @@ public final class ExistingPods {
         return existing.warnings(checked, pods.size());
     }
 
-    /** How many have been checked. */
+    /** Returns the number of pods checked. */
     private int check(List<Supplier<ObjectNode>> pods, LongSupplier nanos) {
         long start = nanos.getAsLong();
         Set<String> controllers = new HashSet<>();
@@ -120,7 +120,7 @@ public final class ExistingPods {
         return warnings;
     }
 
-    /** Pods with the same thing wrong: the first one by name, and how many there are. */
+    /** A group of pods with the same violations: the first name and the count. */
     private record Alike(String first, int count) {
 
         Alike and(Alike other) {

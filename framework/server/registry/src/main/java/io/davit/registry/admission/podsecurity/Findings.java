@@ -3,14 +3,14 @@ package io.davit.registry.admission.podsecurity;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Everything that a standard finds wrong with a pod, in order. */
+/** All violations of a pod, in order. */
 record Findings(List<Violation> violations) {
 
     boolean isEmpty() {
         return violations.isEmpty();
     }
 
-    /** Without names, so that pods of one make have the same. */
+    /** Returns the reasons without names, so that similar pods have the same result. */
     String reasons() {
         return violations.stream().map(Violation::reason).collect(Collectors.joining(", "));
     }

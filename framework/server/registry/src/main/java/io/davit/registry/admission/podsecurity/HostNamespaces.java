@@ -4,7 +4,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Pods see neither the network nor the processes of their node. */
+/** Forbids sharing the host's namespaces. */
 final class HostNamespaces {
 
     static final Check CHECK = Check.baseline("hostNamespaces").since(0, HostNamespaces::check);

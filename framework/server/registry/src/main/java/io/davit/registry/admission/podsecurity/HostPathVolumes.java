@@ -3,7 +3,7 @@ package io.davit.registry.admission.podsecurity;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Pods see no files of their node. */
+/** Forbids {@code hostPath} volumes. */
 final class HostPathVolumes {
 
     static final Check CHECK = Check.baseline("hostPathVolumes").since(0, HostPathVolumes::check);

@@ -5,7 +5,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Containers take no ports of their node. */
+/** Forbids host ports. */
 final class HostPorts {
 
     static final Check CHECK = Check.baseline("hostPorts").since(0, HostPorts::check);

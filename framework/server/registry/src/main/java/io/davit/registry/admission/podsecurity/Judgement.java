@@ -5,20 +5,20 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What becomes of a pod, or of what makes pods.
+ * The result of evaluating a pod or a pod template.
  *
- * @param refusal why it is refused; empty when it is not
- * @param warning what the client is told; empty when it is nothing
- * @param notes for the audit event: keys without their prefix
+ * @param refusal the reason for rejecting it; empty if it is allowed
+ * @param warning the warning for the client; empty if there is none
+ * @param notes audit annotations, with unprefixed keys
  */
 public record Judgement(String refusal, String warning, Map<String, String> notes) {
 
     private static final String ENFORCED = "enforce-policy";
 
-    /** The judgement of every pod where everything is allowed. */
+    /** The result for any pod in a fully privileged namespace. */
     public static final Judgement ALLOWED = new Judgement("", "", Map.of(ENFORCED, Standard.PRIVILEGED.toString()));
 
-    /** Refuses a pod, or warns about it. */
+    /** Evaluates a pod, which may be rejected or cause a warning. */
     public static Judgement ofPod(Policy policy, Pod pod) {
         Trial trial = new Trial(policy, pod);
         String violations = trial.violations(policy.enforce());
@@ -29,13 +29,13 @@ public record Judgement(String refusal, String warning, Map<String, String> note
                 : new Judgement("violates PodSecurity " + violations, "", notes);
     }
 
-    /** Only warns: the pods that will be made are refused in their turn. */
+    /** Evaluates a pod template, which is never rejected. Its pods are checked when they are created. */
     public static Judgement ofTemplate(Policy policy, Pod template) {
         Trial trial = new Trial(policy, template);
         return new Judgement("", trial.warning(), trial.notes());
     }
 
-    /** A pod before a policy, which often means the same standard several times. */
+    /** Caches a pod's results, because a policy often uses the same level and version for several modes. */
     private record Trial(Policy policy, Pod pod, Map<Standard, String> known) {
 
         Trial(Policy policy, Pod pod) {
@@ -63,7 +63,7 @@ public record Judgement(String refusal, String warning, Map<String, String> note
             return violations.isEmpty() ? "" : "would violate PodSecurity " + violations;
         }
 
-        /** A standard and everything that it finds wrong; empty when that is nothing. */
+        /** Formats the level, version and violations; empty if there are no violations. */
         String violations(Standard standard) {
             return known.computeIfAbsent(standard, asked -> {
                 Findings found = Checks.find(asked, pod);

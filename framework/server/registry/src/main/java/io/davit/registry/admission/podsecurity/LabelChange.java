@@ -3,24 +3,24 @@ package io.davit.registry.admission.podsecurity;
 import io.davit.model.error.Cause;
 import java.util.List;
 
-/** What a write of a namespace's labels leads to. */
+/** The effect of changing a namespace's Pod Security labels. */
 public sealed interface LabelChange {
 
-    /** Nothing. */
+    /** No action is needed. */
     record Fine() implements LabelChange {}
 
-    /** The labels are wrong. */
+    /** The labels are invalid. */
     record Refused(List<Cause> causes) implements LabelChange {}
 
-    /** Pods that are there already may not be fine any more. */
+    /** Existing pods may violate the new enforce level. */
     record Tightened(Standard enforce) implements LabelChange {}
 
-    /** The labels of a new namespace. */
+    /** Evaluates the labels of a new namespace. */
     static LabelChange of(Policy policy) {
         return policy.errors().isEmpty() ? new Fine() : new Refused(policy.errors());
     }
 
-    /** Changed labels. What was wrong before in the same way may stay. */
+    /** Evaluates a label update. Errors that the old labels already had are tolerated. */
     static LabelChange of(Policy policy, Policy old) {
         if (!policy.errors().isEmpty() && !policy.errors().equals(old.errors())) {
             return new Refused(policy.errors());

@@ -3,13 +3,13 @@ package io.davit.registry.admission.podsecurity;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** How much a pod may do, from everything to little. */
+/** The Pod Security levels, from least to most restrictive. */
 public enum Level {
     PRIVILEGED,
     BASELINE,
     RESTRICTED;
 
-    /** The level that a label names; null when there is none of that name. */
+    /** Parses a label value. Returns null for an unknown level. */
     static @Nullable Level parse(String label) {
         return switch (label) {
             case "privileged" -> PRIVILEGED;

@@ -9,18 +9,18 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
- * A pod, or what a template makes one of.
+ * The metadata and spec of a pod or a pod template.
  *
- * @param spec a pod's specification in v1
+ * @param spec a v1 PodSpec
  */
 public record Pod(JsonNode metadata, JsonNode spec) {
 
-    /** A pod or its template. */
+    /** Wraps a pod or a pod template. */
     public static Pod of(JsonNode object) {
         return new Pod(object.path("metadata"), object.path("spec"));
     }
 
-    /** Containers of all sorts, in the order in which they are told about. */
+    /** Returns the containers of all types, in reporting order. */
     List<JsonNode> containers() {
         List<JsonNode> all = new ArrayList<>();
         for (String sort : List.of("initContainers", "containers", "ephemeralContainers")) {
@@ -29,12 +29,12 @@ public record Pod(JsonNode metadata, JsonNode spec) {
         return all;
     }
 
-    /** The names of the containers that something is true of. */
+    /** Returns the names of the matching containers. */
     List<String> containers(Predicate<JsonNode> such) {
         return containers().stream().filter(such).map(Pod::name).toList();
     }
 
-    /** The names of the containers whose security context something is true of; one that is not there is empty. */
+    /** Returns the names of the containers whose security context matches. A missing context is treated as empty. */
     List<String> containersWith(Predicate<JsonNode> securityContext) {
         return containers(container -> securityContext.test(securityContext(container)));
     }
@@ -43,7 +43,7 @@ public record Pod(JsonNode metadata, JsonNode spec) {
         return spec.path("securityContext");
     }
 
-    /** What the security contexts of the pod and of its containers have in a field, where it is set. */
+    /** Returns the values of a field in the pod's and the containers' security contexts, where it is set. */
     List<JsonNode> securityContexts(String field) {
         return Stream.concat(Stream.of(securityContext()), containers().stream().map(Pod::securityContext))
                 .map(context -> context.path(field))
@@ -51,7 +51,7 @@ public record Pod(JsonNode metadata, JsonNode spec) {
                 .toList();
     }
 
-    /** The names of the annotations whose names begin so, in order. */
+    /** Returns the sorted annotation keys that have a prefix. */
     SortedSet<String> annotations(String prefix) {
         SortedSet<String> names = new TreeSet<>(metadata.path("annotations").propertyNames());
         names.removeIf(name -> !name.startsWith(prefix));
@@ -66,7 +66,7 @@ public record Pod(JsonNode metadata, JsonNode spec) {
         return spec.path("os").path("name").asString("").equals("windows");
     }
 
-    /** Whether root in the pod is nobody on the node. */
+    /** Returns whether the pod runs in a user namespace. */
     boolean hasItsOwnUsers() {
         JsonNode hostUsers = spec.path("hostUsers");
         return hostUsers.isBoolean() && !hostUsers.booleanValue();

@@ -4,14 +4,15 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What an administrator says for all namespaces.
+ * The cluster-wide defaults and exemptions of Pod Security admission.
  *
- * @param usual what holds as far as the labels of a namespace say nothing
- * @param users whose pods are fine in any case
- * @param namespaces the same
- * @param runtimeClasses the same
- * @see <a href="https://kubernetes.io/docs/tasks/configure-pod-container/enforce-standards-admission-controller/">Enforce Pod Security
- *     Standards by configuring the built-in admission controller</a>
+ * @param usual the defaults for modes that a namespace does not label
+ * @param users the exempt users
+ * @param namespaces the exempt namespaces
+ * @param runtimeClasses the exempt RuntimeClasses
+ * @see <a
+ *     href="https://kubernetes.io/docs/tasks/configure-pod-container/enforce-standards-admission-controller/">Enforce
+ *     Pod Security Standards by configuring the built-in admission controller</a>
  */
 public record PodSecuritySettings(Policy usual, Set<String> users, Set<String> namespaces, Set<String> runtimeClasses) {
 
@@ -23,17 +24,17 @@ public record PodSecuritySettings(Policy usual, Set<String> users, Set<String> n
         runtimeClasses = Set.copyOf(runtimeClasses);
     }
 
-    /** What the labels of a namespace ask for, or else these settings. */
+    /** Returns the policy for a namespace's labels, with these defaults. */
     public Policy policy(Map<String, String> labels) {
         return Policy.of(labels, usual);
     }
 
-    /** What makes any pod fine that somebody writes there: {@code namespace} or {@code user}; empty when nothing does. */
+    /** Returns the type of exemption that applies, {@code namespace} or {@code user}; empty if there is none. */
     public String exemption(String namespace, String user) {
         return namespaces.contains(namespace) ? "namespace" : users.contains(user) ? "user" : "";
     }
 
-    /** Whether the way in which it runs makes a pod fine. */
+    /** Returns whether the pod's RuntimeClass is exempt. */
     public boolean exempts(Pod pod) {
         return runtimeClasses.contains(pod.spec().path("runtimeClassName").asString(""));
     }

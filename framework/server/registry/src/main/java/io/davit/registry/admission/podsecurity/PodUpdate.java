@@ -3,7 +3,7 @@ package io.davit.registry.admission.podsecurity;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
 
-/** Tells updates of pods that are to be judged from those that are not: a pod that was there before may still be labelled. */
+/** Decides whether a pod update must be evaluated, so that an existing pod can still be labeled. */
 public final class PodUpdate {
 
     private PodUpdate() {}

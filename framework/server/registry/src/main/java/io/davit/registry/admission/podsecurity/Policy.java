@@ -8,19 +8,20 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the labels of a namespace ask for. Where a label is wrong, enforcing takes the strictest level and the latest version, and
- * telling takes none.
+ * The Pod Security policy in a namespace's labels. An invalid label makes enforce use the strictest level and latest
+ * version, and makes audit and warn report nothing.
  *
- * @param enforce what pods are refused by
- * @param audit what audit events tell about
- * @param warn what clients are warned about; as strict as {@code enforce} when no label says otherwise
- * @param errors the labels that are wrong
- * @see <a href="https://kubernetes.io/docs/concepts/security/pod-security-admission/#pod-security-admission-labels-for-namespaces">Labels
+ * @param enforce violations cause rejection
+ * @param audit violations cause an audit annotation
+ * @param warn violations cause a warning; defaults to at least {@code enforce}
+ * @param errors the invalid labels
+ * @see <a
+ *     href="https://kubernetes.io/docs/concepts/security/pod-security-admission/#pod-security-admission-labels-for-namespaces">Labels
  *     for namespaces</a>
  */
 public record Policy(Standard enforce, Standard audit, Standard warn, List<Cause> errors) {
 
-    /** What goes before {@code enforce}, {@code audit-version} and the like, in labels and in audit annotations. */
+    /** The prefix of labels and audit annotations such as {@code enforce} and {@code audit-version}. */
     public static final String PREFIX = "pod-security.kubernetes.io/";
 
     private static final String ENFORCE = PREFIX + "enforce";
@@ -28,7 +29,7 @@ public record Policy(Standard enforce, Standard audit, Standard warn, List<Cause
     private static final String WARN = PREFIX + "warn";
     private static final String VERSION = "-version";
 
-    /** Of namespaces without labels, where nobody says otherwise. */
+    /** The default policy for unlabeled namespaces. */
     public static final Policy NONE =
             new Policy(Standard.PRIVILEGED, Standard.PRIVILEGED, Standard.PRIVILEGED, List.of());
 
@@ -36,7 +37,9 @@ public record Policy(Standard enforce, Standard audit, Standard warn, List<Cause
         return of(labels, NONE);
     }
 
-    /** @param usual what holds as far as the labels say nothing */
+    /**
+     * @param usual the defaults for missing labels
+     */
     static Policy of(Map<String, String> labels, Policy usual) {
         if (labels.keySet().stream().noneMatch(label -> label.startsWith(PREFIX))) {
             return usual;
@@ -89,17 +92,17 @@ public record Policy(Standard enforce, Standard audit, Standard warn, List<Cause
         return FieldPath.of("metadata", "labels").key(label);
     }
 
-    /** Whether every pod is fine. */
+    /** Returns whether all modes allow every pod. */
     public boolean allowsEverything() {
         return errors.isEmpty() && enforce.isPrivileged() && saysNothing();
     }
 
-    /** Whether nobody is to be told anything about a pod that is not refused. */
+    /** Returns whether an admitted pod never causes a warning or an audit annotation. */
     public boolean saysNothing() {
         return errors.isEmpty() && audit.isPrivileged() && warn.isPrivileged();
     }
 
-    /** The wrong labels in one text; empty when there are none. */
+    /** Formats the label errors; empty if there are none. */
     String problems() {
         List<String> texts = errors.stream()
                 .map(error -> error.field() + ": " + error.message())

@@ -4,7 +4,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/** Processes may not gain more privileges than their parents. */
+/** Requires {@code allowPrivilegeEscalation=false}. */
 final class PrivilegeEscalation {
 
     static final Check CHECK = Check.restricted("allowPrivilegeEscalation")

@@ -3,7 +3,7 @@ package io.davit.registry.admission.podsecurity;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** No container is let through every other protection. */
+/** Forbids privileged containers. */
 final class Privileged {
 
     static final Check CHECK = Check.baseline("privileged").since(0, Privileged::check);

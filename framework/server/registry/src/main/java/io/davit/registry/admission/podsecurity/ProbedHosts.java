@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/** Probes and hooks call the pod itself, and nobody else on the kubelet's behalf. */
+/** Forbids the {@code host} field in probes and lifecycle hooks, which would make the kubelet call other hosts. */
 final class ProbedHosts {
 
     static final Check CHECK = Check.baseline("hostProbesAndHostLifecycle").since(34, ProbedHosts::check);

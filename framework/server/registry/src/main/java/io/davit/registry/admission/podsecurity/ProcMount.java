@@ -6,7 +6,9 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/** What the kernel tells under {@code /proc} stays masked, except, below restricted, for pods with users of their own. */
+/**
+ * Requires the default, masked {@code /proc} mount. Below the restricted level, pods in a user namespace are exempt.
+ */
 final class ProcMount {
 
     static final Check BASELINE = Check.baseline("procMount")

@@ -2,20 +2,20 @@ package io.davit.registry.admission.podsecurity;
 
 import org.jspecify.annotations.Nullable;
 
-/** One thing that pods may not do. */
+/** A single restriction on pods. */
 @FunctionalInterface
 interface Rule {
 
-    /** What is wrong; null when all is well. */
+    /** Returns the violation, or null if the pod passes. */
     @Nullable
     Violation check(Pod pod);
 
-    /** The same rule for pods of Linux only: the fields that it asks for may not be set for Windows. */
+    /** Exempts Windows pods, which may not set the fields that the rule requires. */
     default Rule notOnWindows() {
         return pod -> pod.isForWindows() ? null : check(pod);
     }
 
-    /** The same rule for pods that share the users of their node. */
+    /** Exempts pods that run in a user namespace. */
     default Rule notWithOwnUsers() {
         return pod -> pod.hasItsOwnUsers() ? null : check(pod);
     }

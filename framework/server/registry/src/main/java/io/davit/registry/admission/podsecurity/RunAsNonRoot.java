@@ -4,7 +4,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/** It is said that containers do not run as root. */
+/** Requires {@code runAsNonRoot=true}. */
 final class RunAsNonRoot {
 
     static final Check CHECK = Check.restricted("runAsNonRoot")

@@ -4,7 +4,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/** Nobody is made root by number. */
+/** Forbids {@code runAsUser=0}. */
 final class RunAsUser {
 
     static final Check CHECK = Check.restricted("runAsUser")

@@ -8,7 +8,7 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/** SELinux keeps its user and its role, and its type is one of those for containers. */
+/** Forbids setting the SELinux user and role, and allows only container types. */
 final class SeLinux {
 
     static final Check CHECK = Check.baseline("seLinuxOptions")
@@ -54,7 +54,7 @@ final class SeLinux {
                 || !text(options, "role").isEmpty();
     }
 
-    /** What is set in a field, anywhere in the pod. */
+    /** Returns all values of a field in the pod. */
     private static List<String> values(Pod pod, String field) {
         return pod.securityContexts(FIELD).stream()
                 .map(options -> text(options, field))

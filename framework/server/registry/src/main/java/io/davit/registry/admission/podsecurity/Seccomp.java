@@ -7,7 +7,7 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/** Seccomp is not switched off, and, for restricted, it is switched on. */
+/** Forbids disabling seccomp and, at the restricted level, requires a profile. */
 final class Seccomp {
 
     static final Check BASELINE = Check.baseline("seccompProfile_baseline")

@@ -7,7 +7,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** How seccomp was kept on before it had fields. */
+/** Checks the seccomp annotations that preceded the {@code seccompProfile} fields. */
 final class SeccompAnnotations {
 
     private static final String POD = "seccomp.security.alpha.kubernetes.io/pod";
@@ -29,7 +29,7 @@ final class SeccompAnnotations {
                         "forbidden " + Words.plural("annotation", bad.size()) + " " + String.join(", ", bad));
     }
 
-    /** Those about the pod and about containers that it has. */
+    /** Returns the annotations for the pod and for its existing containers. */
     private static Set<String> annotations(Pod pod) {
         Set<String> meant = new HashSet<>(Set.of(POD));
         pod.containers().forEach(container -> meant.add(CONTAINER + Pod.name(container)));

@@ -1,6 +1,6 @@
 package io.davit.registry.admission.podsecurity;
 
-/** A level as of a version; printed as {@code baseline:v1.25}. */
+/** A level and a policy version, printed as {@code baseline:v1.25}. */
 public record Standard(Level level, Version version) {
 
     static final Standard PRIVILEGED = new Standard(Level.PRIVILEGED, Version.LATEST);

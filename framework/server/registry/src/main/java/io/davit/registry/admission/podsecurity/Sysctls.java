@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Of the kernel's settings only those are set that touch nothing but the pod. */
+/** Allows only safe sysctls, which affect nothing outside the pod. */
 final class Sysctls {
 
     static final Check CHECK = check();

@@ -7,7 +7,7 @@ import tools.jackson.core.JsonPointer;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Where the kinds that make pods keep the template of them. */
+/** Extracts the pod templates of workload resources. */
 public final class Templates {
 
     private static final Map<GroupResource, JsonPointer> PLACES = Map.of(

@@ -4,7 +4,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The Kubernetes release whose standards are meant: {@code v1.25}, or {@code latest}, which is newer than every number.
+ * A Pod Security policy version: a Kubernetes release such as {@code v1.25}, or {@code latest}, which is newer than any
+ * release.
  *
  * @param minor the number after {@code v1.}; 0 for the latest
  */
@@ -18,7 +19,7 @@ public record Version(boolean isLatest, long minor) {
         return new Version(false, minor);
     }
 
-    /** The version that a label names, be it released or not; null when it names none. */
+    /** Parses a label value, accepting future versions. Returns null if it is invalid. */
     static @Nullable Version parse(String label) {
         if (label.equals("latest")) {
             return LATEST;

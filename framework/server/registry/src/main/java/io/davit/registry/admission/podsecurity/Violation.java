@@ -1,10 +1,10 @@
 package io.davit.registry.admission.podsecurity;
 
 /**
- * What is wrong with a pod.
+ * A failed Pod Security check.
  *
- * @param reason short, without names
- * @param detail which containers, values and so on
+ * @param reason a short summary without names
+ * @param detail the offending containers and values
  */
 record Violation(String reason, String detail) {
 

@@ -6,7 +6,7 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/** Volumes are of types that reach nothing but what the namespace has. */
+/** Allows only volume types that cannot access the host or data outside the namespace. */
 final class VolumeTypes {
 
     static final Check CHECK = Check.restricted("restrictedVolumes")
@@ -24,7 +24,7 @@ final class VolumeTypes {
             "projected",
             "secret");
 
-    /** In the order in which one of several is told about. */
+    /** The known volume types, in the order that decides which one is reported. */
     private static final List<String> KNOWN = List.of(
             "hostPath",
             "gcePersistentDisk",

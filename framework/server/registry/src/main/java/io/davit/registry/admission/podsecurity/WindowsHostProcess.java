@@ -4,7 +4,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/** On Windows too, containers are containers. */
+/** Forbids Windows HostProcess containers. */
 final class WindowsHostProcess {
 
     static final Check CHECK = Check.baseline("windowsHostProcess").since(0, WindowsHostProcess::check);

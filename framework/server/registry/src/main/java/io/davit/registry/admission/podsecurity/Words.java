@@ -4,12 +4,12 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 
-/** Phrases that the texts of several checks are made of. */
+/** Formatting helpers for violation messages. */
 final class Words {
 
     private Words() {}
 
-    /** Each in quotes, as it is. */
+    /** Quotes each item, without escaping. */
     static String quoted(Collection<String> items) {
         return items.isEmpty() ? "" : "\"" + String.join("\", \"", items) + "\"";
     }
@@ -27,7 +27,7 @@ final class Words {
         return count == 1 ? "uses" : "use";
     }
 
-    /** Who set something: the pod itself, containers, both or none. */
+    /** Lists where a field is set: on the pod, on containers, on both or on neither. */
     static List<String> setters(boolean pod, List<String> containers) {
         List<String> setters = new ArrayList<>();
         if (pod) {

@@ -1,4 +1,4 @@
-/** What the Pod Security Standards say about a pod. */
+/** The checks of the Pod Security Standards. */
 @NullMarked
 package io.davit.registry.admission.podsecurity;
 

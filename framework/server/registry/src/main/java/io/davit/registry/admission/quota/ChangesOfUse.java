@@ -5,7 +5,7 @@ import io.davit.registry.admission.Operation;
 import java.util.Set;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The requests that can change what is used: most objects use as much at their end as at their beginning. */
+/** Identifies the requests that can change quota usage. The usage of most objects is constant. */
 final class ChangesOfUse {
 
     private ChangesOfUse() {}
@@ -20,7 +20,7 @@ final class ChangesOfUse {
         };
     }
 
-    /** A deadline decides which quotas count a pod; a resize changes how much. */
+    /** {@code activeDeadlineSeconds} changes which quota scopes match a pod, and a resize changes its usage. */
     private static boolean changePod(Attributes attributes, String subresource) {
         boolean updates = attributes.operation() == Operation.UPDATE;
         ObjectNode old = attributes.old();

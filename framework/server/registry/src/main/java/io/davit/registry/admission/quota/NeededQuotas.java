@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Refuses what may only be used under a quota, and is under none. */
+/** Rejects the use of limited resources that no quota covers. */
 final class NeededQuotas {
 
     private final List<LimitedResource> limited;
@@ -21,12 +21,14 @@ final class NeededQuotas {
         this.limited = List.copyOf(limited);
     }
 
-    /** Whether everything may be used without a quota. */
+    /** Returns whether no resource requires a quota. */
     boolean isEmpty() {
         return limited.isEmpty();
     }
 
-    /** @param quotas all of the namespace */
+    /**
+     * @param quotas all quotas in the namespace
+     */
     void require(Attributes attributes, Meter meter, ObjectNode object, List<Quota> quotas) {
         if (limited.isEmpty() || usesNoMore(attributes, meter, object)) {
             return;

@@ -3,18 +3,19 @@ package io.davit.registry.admission.quota;
 import io.davit.quota.Amounts;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Writes what is used into the status of a ResourceQuota. */
+/** Writes the usage in a ResourceQuota's status. */
 @FunctionalInterface
 public interface QuotaStatus {
 
     /**
-     * Sets {@code status.used} to what the function makes of the present quota; after a lost race it is asked again.
+     * Sets {@code status.used} to the function's result for the current quota, retrying on conflict.
      *
-     * @throws io.davit.model.error.ApiException {@code NotFound} when there is no such quota, and whatever the function throws
+     * @throws io.davit.model.error.ApiException {@code NotFound} if the quota does not exist, or whatever the function
+     *     throws
      */
     void write(String namespace, String name, Used used);
 
-    /** What is used from now on. */
+    /** Computes the new usage. */
     @FunctionalInterface
     interface Used {
 

@@ -19,8 +19,9 @@ import java.util.TreeSet;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A namespace's ResourceQuotas. What a request adds is charged to every quota it falls under before it is stored; what then fails to
- * be stored stays charged until the quota is counted anew. A quota counts from when its status says what is hard and used.
+ * Enforces a namespace's ResourceQuotas. A request's usage is charged to every matching quota before the object is
+ * stored. If the write then fails, the charge remains until usage is recalculated. A quota takes effect once its status
+ * has {@code hard} and {@code used}.
  *
  * @see <a href="https://kubernetes.io/docs/concepts/policy/resource-quotas/">Resource quotas</a>
  */
@@ -33,8 +34,8 @@ public final class ResourceQuotas implements AdmissionPlugin {
     private final NeededQuotas needed;
 
     /**
-     * @param status how what is used gets written
-     * @param limited what nobody may use without a quota
+     * @param status writes quota usage
+     * @param limited the resources that require a covering quota
      */
     public ResourceQuotas(Catalog catalog, QuotaStatus status, List<LimitedResource> limited) {
         ServedVersion served = catalog.find(QUOTAS);
@@ -88,7 +89,7 @@ public final class ResourceQuotas implements AdmissionPlugin {
         }
     }
 
-    /** What the quota counts must be stated, and counted already. */
+    /** Requires the object to specify the resources that the quota tracks, and the quota's usage to be calculated. */
     private static void requireAmounts(Attributes attributes, Quota quota, Meter meter, ObjectNode object) {
         Set<String> counted = quota.counted(meter);
         String missing = meter.missing(counted, object);
@@ -105,7 +106,10 @@ public final class ResourceQuotas implements AdmissionPlugin {
         }
     }
 
-    /** What the request adds: all of a new object; of an update only the growth, unless the object fell under the quota just now. */
+    /**
+     * Returns the usage that the request adds. An update adds only its increase, unless the object newly matches the
+     * quota.
+     */
     private static Amounts delta(Attributes attributes, Quota quota, Meter meter, ObjectNode object) {
         Amounts usage = meter.usage(object);
         ObjectNode old = attributes.old();
@@ -125,7 +129,7 @@ public final class ResourceQuotas implements AdmissionPlugin {
         }
     }
 
-    /** Charges all of them, or none: another request may have used up one meanwhile. */
+    /** Charges all quotas or none, since a concurrent request may exhaust one of them. */
     private void charge(Attributes attributes, List<Charge> due) {
         List<Charge> made = new ArrayList<>();
         try {
@@ -147,7 +151,7 @@ public final class ResourceQuotas implements AdmissionPlugin {
         write(attributes, charge.quota, now -> Quota.of(now).used().minus(charge.delta));
     }
 
-    /** False when the quota has just been deleted: then it limits nothing. */
+    /** Returns false if the quota was just deleted, in which case it no longer applies. */
     private boolean write(Attributes attributes, String quota, QuotaStatus.Used used) {
         try {
             status.write(attributes.target().namespace(), quota, used);

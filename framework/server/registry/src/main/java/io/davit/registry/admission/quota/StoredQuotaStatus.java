@@ -12,9 +12,9 @@ import java.util.function.Supplier;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Writes the status of quotas as the server itself.
+ * Writes quota status as the system user.
  *
- * @param writer known only later: admission, which charges quotas, is part of it
+ * @param writer supplied lazily, because the writer depends on the admission chain that contains this class
  */
 public record StoredQuotaStatus(Catalog catalog, Supplier<Writer> writer) implements QuotaStatus {
 

@@ -1,4 +1,4 @@
-/** Charges new objects to the ResourceQuotas of their namespace, and refuses what would exceed them. */
+/** The ResourceQuota admission plugin. */
 @NullMarked
 package io.davit.registry.admission.quota;
 

@@ -17,8 +17,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets each node do what the ClusterRole {@code system:node} says, but read only itself, its pods and what these need. About everybody else
- * roles and bindings decide.
+ * Grants nodes the permissions of the {@code system:node} ClusterRole, but limits reads to the node itself, its pods
+ * and the objects that they need. Other users are authorized by RBAC.
  *
  * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/node/">Using Node Authorization</a>
  */
@@ -45,7 +45,10 @@ public final class NodeAuthorizer implements Authorizer {
         return ofNode == null ? bound : ofNode;
     }
 
-    /** What is decided about nodes whatever their bindings say; null about everybody else, and where no node has a right. */
+    /**
+     * Returns the decision for a node, regardless of its bindings. Returns null for other users, and for actions that
+     * no node is allowed.
+     */
     public @Nullable Decision ofNode(User user, Action action) {
         String node = user.node();
         if (node.isEmpty() || !roles.bound().allows(ROLE, action)) {
@@ -55,7 +58,7 @@ public final class NodeAuthorizer implements Authorizer {
         return refusal.isEmpty() ? new Decision.Allow("") : new Decision.Deny(refusal);
     }
 
-    /** Decides by roles and bindings alone. */
+    /** Returns the underlying RBAC authorizer. */
     public Authorizer roles() {
         return roles;
     }
@@ -65,7 +68,7 @@ public final class NodeAuthorizer implements Authorizer {
         return roles.rights(user, namespace);
     }
 
-    /** Why the node may not do what its role allows; empty when it may. */
+    /** Returns why the node is denied an action that its role allows; empty if it is allowed. */
     private String refusal(String node, Action.OnResource on) {
         PodsOfNode pods = new PodsOfNode(catalog, node);
         return switch (on.group() + "/" + on.resource()) {

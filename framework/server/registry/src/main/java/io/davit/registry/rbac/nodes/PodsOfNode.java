@@ -8,21 +8,21 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 
-/** The pods that are bound to a node, and what they need. */
+/** The pods that are bound to a node, and the objects that they reference. */
 record PodsOfNode(Catalog catalog, String node) {
 
     private static final GroupVersionResource PODS = new GroupVersionResource("", "v1", "pods");
     private static final GroupVersionResource CLAIMS = new GroupVersionResource("", "v1", Reference.CLAIMS);
     private static final GroupVersionResource VOLUMES = new GroupVersionResource("", "v1", "persistentvolumes");
 
-    /** Whether this pod is one of them. */
+    /** Returns whether the pod is bound to the node. */
     boolean include(String namespace, String name) {
         ServedVersion pods = catalog.find(PODS);
         CachedObject pod = catalog.get(PODS, namespace, name);
         return pods != null && pod != null && isHere(pods, pod);
     }
 
-    /** Whether one of them needs the object, itself or through a volume. */
+    /** Returns whether one of the pods references the object, directly or through a volume. */
     boolean need(Reference wanted) {
         if (all(wanted.namespace()).anyMatch(pod -> Reference.ofPod(pod).contains(wanted))) {
             return true;
@@ -36,7 +36,7 @@ record PodsOfNode(Catalog catalog, String node) {
                                 Reference.ofSpec(volume, wanted.namespace()).contains(wanted));
     }
 
-    /** Whether the claim of one of them is bound to a volume. */
+    /** Returns whether a PVC of one of the pods is bound to the PersistentVolume. */
     boolean needVolume(String name) {
         JsonNode claim = read(VOLUMES, "", name).path("spec").path("claimRef");
         String namespace = claim.path("namespace").asString("");

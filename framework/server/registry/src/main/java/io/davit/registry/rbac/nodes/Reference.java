@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
- * An object that a pod or a volume needs.
+ * An object that a pod or a volume references.
  *
  * @param resource its plural name
  */
@@ -18,7 +18,7 @@ record Reference(String resource, String namespace, String name) {
     static final String CLAIMS = "persistentvolumeclaims";
     static final String ACCOUNTS = "serviceaccounts";
 
-    /** The fields that refer to an object, wherever they stand in a spec. */
+    /** The fields that reference an object, at any depth of a spec. */
     private static final Map<String, String> FIELDS = Map.ofEntries(
             Map.entry("secret", SECRETS),
             Map.entry("secretRef", SECRETS),
@@ -33,7 +33,7 @@ record Reference(String resource, String namespace, String name) {
             Map.entry("configMapKeyRef", CONFIG_MAPS),
             Map.entry("persistentVolumeClaim", CLAIMS));
 
-    /** Whatever a pod needs on its node. */
+    /** Returns all objects that a pod needs on its node. */
     static Set<Reference> ofPod(JsonNode pod) {
         String namespace = pod.path("metadata").path("namespace").asString("");
         JsonNode spec = pod.path("spec");
@@ -50,7 +50,9 @@ record Reference(String resource, String namespace, String name) {
         return found;
     }
 
-    /** @param namespace of references that name none */
+    /**
+     * @param namespace the default for references without a namespace
+     */
     static Set<Reference> ofSpec(JsonNode spec, String namespace) {
         Set<Reference> found = new HashSet<>();
         collect(spec, namespace, found);

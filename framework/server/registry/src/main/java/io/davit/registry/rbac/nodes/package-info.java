@@ -1,4 +1,4 @@
-/** What nodes may do: beside their role, it depends on the pods that they run. */
+/** The Node authorizer, which limits a node's access to what its pods need. */
 @NullMarked
 package io.davit.registry.rbac.nodes;
 

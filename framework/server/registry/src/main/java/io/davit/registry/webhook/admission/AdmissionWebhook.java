@@ -9,9 +9,9 @@ import tools.jackson.databind.JsonNode;
 /**
  * One webhook of a configuration.
  *
- * @param ignoresFailures whether a request passes that the webhook could not be asked about
- * @param reinvoked whether it wants to see again what others have changed after it
- * @param version of the AdmissionReview that it understands
+ * @param ignoresFailures whether the failure policy is {@code Ignore}
+ * @param reinvoked whether the reinvocation policy is {@code IfNeeded}
+ * @param version the AdmissionReview version that it accepts
  */
 record AdmissionWebhook(
         String configuration,

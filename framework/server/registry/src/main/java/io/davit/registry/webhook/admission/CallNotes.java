@@ -6,9 +6,11 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What the audit event of a request is told of the calls that it led to.
+ * Adds audit annotations for webhook calls.
  *
- * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/extensible-admission-controllers/#mutating-webhook-auditing-annotations">Mutating webhook auditing annotations</a>
+ * @see <a
+ *     href="https://kubernetes.io/docs/reference/access-authn-authz/extensible-admission-controllers/#mutating-webhook-auditing-annotations">Mutating
+ *     webhook auditing annotations</a>
  */
 final class CallNotes {
 
@@ -19,7 +21,7 @@ final class CallNotes {
 
     private CallNotes() {}
 
-    /** A mutating webhook was called, and has changed the object or not. */
+    /** Records a call to a mutating webhook, and whether it changed the object. */
     static void called(Attributes attributes, Interception call, boolean changed) {
         note(attributes, MUTATION, call, of(call).put("mutated", changed));
     }
@@ -30,7 +32,7 @@ final class CallNotes {
         note(attributes, PATCH, call, note.put("patchType", "JSONPatch"));
     }
 
-    /** The request went on although the webhook has failed. */
+    /** Records that a webhook failed open. */
     static void failedOpen(Attributes attributes, Interception call, boolean mutating) {
         String key = FAILED_OPEN + (mutating ? MUTATION : VALIDATION) + place(attributes, call);
         attributes.annotate().accept(key, call.webhook().name());

@@ -10,12 +10,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** The webhooks of all configurations of one kind, by the configurations' names; read again when one has changed. */
+/**
+ * Caches the webhooks of all configurations of one kind, sorted by configuration name. Reloads them when a
+ * configuration changes.
+ */
 final class Configurations {
 
     private static final String GROUP = "admissionregistration.k8s.io";
 
-    /** No webhook is asked about these, so that nobody can lock herself out. */
+    /** Resources that are exempt from webhooks, so that administrators cannot lock themselves out. */
     private static final Set<String> EXEMPT = Set.of(
             "mutatingadmissionpolicies",
             "mutatingadmissionpolicybindings",
@@ -46,7 +49,7 @@ final class Configurations {
     }
 
     private synchronized List<AdmissionWebhook> read() {
-        // the count is read first: what changes while the objects are read makes the image old at once
+        // read the counter first, so that a concurrent change invalidates the snapshot
         long changes = cache.changes();
         if (image.changes() != changes) {
             List<AdmissionWebhook> webhooks = new ArrayList<>();

@@ -13,23 +13,23 @@ import io.davit.registry.webhook.WebhookFailure;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A webhook that is to be asked about a request.
+ * A webhook that matches a request.
  *
- * @param as the version in which it wants to see the objects
- * @param index which one of all webhooks it is
+ * @param as the version in which the webhook receives objects
+ * @param index its position among all webhooks
  */
 record Interception(AdmissionWebhook webhook, MatchedVersion as, int index) {
 
-    /** What the server writes by itself is nobody's to refuse: it could not start otherwise while a webhook is away. */
+    /** The server's own writes are exempt, because an unavailable webhook would otherwise prevent startup. */
     static boolean isPossible(Attributes attributes) {
         return !attributes.caller().equals(Caller.SYSTEM)
                 && !Configurations.isExempt(attributes.target().groupResource());
     }
 
     /**
-     * Null when the webhook is not asked.
+     * Returns null if the webhook does not match.
      *
-     * @throws ApiException when it cannot be told whether it is, and the webhook lets nothing pass unasked
+     * @throws ApiException if matching fails and the failure policy is {@code Fail}
      */
     static @Nullable Interception of(
             AdmissionWebhook webhook, int index, Attributes attributes, AdmittedRequest request) {
@@ -50,10 +50,10 @@ record Interception(AdmissionWebhook webhook, MatchedVersion as, int index) {
     }
 
     /**
-     * Asks the webhook.
+     * Calls the webhook.
      *
-     * @return null when there was no answer and the request passes all the same
-     * @throws ApiException when the request does not pass
+     * @return null if the call failed and the failure is ignored
+     * @throws ApiException if the request is rejected
      */
     @Nullable
     Review ask(WebhookClient client, Attributes attributes, AdmittedRequest request, boolean mutating) {
@@ -93,7 +93,7 @@ record Interception(AdmissionWebhook webhook, MatchedVersion as, int index) {
         return review;
     }
 
-    /** What follows from a failure, which the client has logged: the request passes, or it does not. */
+    /** Applies the failure policy. The client has already logged the failure. */
     @Nullable
     Review failed(WebhookFailure failure, Attributes attributes, boolean mutating) {
         attributes.deadline().check();

@@ -23,9 +23,10 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What a webhook answered to an AdmissionReview.
+ * A webhook's response to an AdmissionReview.
  *
- * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/extensible-admission-controllers/#webhook-request-and-response">Webhook
+ * @see <a
+ *     href="https://kubernetes.io/docs/reference/access-authn-authz/extensible-admission-controllers/#webhook-request-and-response">Webhook
  *     request and response</a>
  */
 record Review(AdmissionWebhook webhook, JsonNode response) {
@@ -36,11 +37,11 @@ record Review(AdmissionWebhook webhook, JsonNode response) {
     private static final int LEAST_ERROR = 400;
 
     /**
-     * Asks about a request.
+     * Sends an AdmissionReview.
      *
-     * @param timeout how long the webhook may take
-     * @param mutating whether the answer may have a patch
-     * @throws WebhookFailure when there is no valid answer
+     * @param timeout the timeout of the call
+     * @param mutating whether the response may contain a patch
+     * @throws WebhookFailure if there is no valid response
      */
     static Review ask(
             WebhookClient client,
@@ -66,7 +67,7 @@ record Review(AdmissionWebhook webhook, JsonNode response) {
         return new Review(webhook, answer.path("response"));
     }
 
-    /** What is wrong with an answer; empty when nothing is. The older version lets the envelope be anything. */
+    /** Validates a response and returns the error, or an empty string. The envelope is not validated for v1beta1. */
     private static String fault(ObjectNode answer, String version, String uid, boolean mutating) {
         JsonNode response = answer.path("response");
         if (!response.isObject()) {
@@ -107,7 +108,7 @@ record Review(AdmissionWebhook webhook, JsonNode response) {
         return warnings;
     }
 
-    /** The operations of its JSON patch; null when it changes nothing. */
+    /** Returns the JSON patch operations, or null if there are none. */
     @Nullable
     ArrayNode patch() {
         String encoded = response.path("patch").asString("");
@@ -120,12 +121,12 @@ record Review(AdmissionWebhook webhook, JsonNode response) {
                 return operations.isEmpty() ? null : operations;
             }
         } catch (IllegalArgumentException | ApiException notJson) {
-            // told below
+            // reported below
         }
         throw new WebhookFailure("received invalid webhook response: response.patch is no JSON patch in base64");
     }
 
-    /** The refusal of a request that the webhook does not allow. */
+    /** Returns the error for a request that the webhook denied. */
     ApiException refusal() {
         JsonNode status = response.path("status");
         String message = status.path("message").asString("");

@@ -15,9 +15,10 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 
 /**
- * Lets validating webhooks judge what is written, all at the same time.
+ * Calls validating admission webhooks in parallel.
  *
- * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/extensible-admission-controllers/">Dynamic Admission Control</a>
+ * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/extensible-admission-controllers/">Dynamic
+ *     Admission Control</a>
  */
 public final class ValidatingWebhooks implements AdmissionPlugin {
 
@@ -54,7 +55,7 @@ public final class ValidatingWebhooks implements AdmissionPlugin {
         for (int i = 0; i < webhooks.size(); i++) {
             Interception interception = Interception.of(webhooks.get(i), i, attributes, request);
             if (interception != null) {
-                // converted here, since the threads share the request
+                // convert before starting the threads, which share the request
                 request.object(interception.as());
                 request.oldObject(interception.as());
                 interceptions.add(interception);
@@ -67,7 +68,7 @@ public final class ValidatingWebhooks implements AdmissionPlugin {
         }
     }
 
-    /** The refusal of the first one that refuses counts. */
+    /** Calls all webhooks and throws the first denial. */
     private void askAll(List<Interception> interceptions, Attributes attributes, AdmittedRequest request) {
         List<CompletableFuture<Void>> answers = interceptions.stream()
                 .map(each -> CompletableFuture.runAsync(() -> each.ask(client, attributes, request, false), THREADS))

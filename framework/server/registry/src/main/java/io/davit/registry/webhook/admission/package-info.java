@@ -1,4 +1,4 @@
-/** Admission webhooks: who is asked about a write, what they are told, and what their answers do. */
+/** Admission webhooks: matching, calls and response handling. */
 @NullMarked
 package io.davit.registry.webhook.admission;
 
