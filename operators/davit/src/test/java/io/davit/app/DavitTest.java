@@ -146,7 +146,8 @@ class DavitTest {
                         "ServiceAccount, Priorities"))
                 .isEqualTo(1);
         assertThat(err.toString())
-                .contains("there is no admission plugin \"Priorities\", but NamespaceLifecycle, LimitRanger")
+                .contains(
+                        "there is no admission plugin \"Priorities\"; the known plugins are NamespaceLifecycle, LimitRanger")
                 .doesNotContain("NoEscalation");
     }
 

@@ -49,7 +49,7 @@ final class CertificateRenewal implements AutoCloseable {
         try {
             renewal.run();
         } catch (RuntimeException e) {
-            LOG.warn("certificates or keys could not be renewed, will try again: {}", e.getMessage());
+            LOG.warn("failed to renew certificates or keys, will retry: {}", e.getMessage());
         }
     }
 }

@@ -106,9 +106,11 @@ public final class DavitServer implements AutoCloseable {
     private void rewrite(Path file, URI address) {
         try {
             kubeconfig(address).writeTo(file);
-            LOG.info("certificates are renewed, and {} with them", file);
+            LOG.info("renewed the certificates and rewrote {}", file);
         } catch (PkiException e) {
-            LOG.warn("certificates are renewed, but not the kubeconfig: {}. The next start writes it", e.getMessage());
+            LOG.warn(
+                    "renewed the certificates but failed to rewrite the kubeconfig: {}. It is rewritten at the next start",
+                    e.getMessage());
         }
     }
 

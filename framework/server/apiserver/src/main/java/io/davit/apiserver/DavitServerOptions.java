@@ -226,7 +226,8 @@ public final class DavitServerOptions implements Cloneable {
 
     public DavitServerOptions withEventTtl(Duration other) {
         if (other.isNegative()) {
-            throw new IllegalArgumentException("Events cannot stay for " + other + ": give a time, or zero for ever");
+            throw new IllegalArgumentException(
+                    "the Event TTL must be positive, or zero to disable expiry, but is " + other);
         }
         return with(copy -> copy.eventTtl = other);
     }
@@ -279,7 +280,7 @@ public final class DavitServerOptions implements Cloneable {
 
     public DavitServerOptions withSeats(int other) {
         if (other < 1) {
-            throw new IllegalArgumentException("a server with " + other + " seats answers nobody");
+            throw new IllegalArgumentException("the number of seats must be positive, but is " + other);
         }
         return with(copy -> copy.seats = other);
     }
@@ -291,7 +292,7 @@ public final class DavitServerOptions implements Cloneable {
 
     public DavitServerOptions withRequestTimeout(Duration other) {
         if (!other.isPositive()) {
-            throw new IllegalArgumentException("no request can be answered in " + other);
+            throw new IllegalArgumentException("the request timeout must be positive, but is " + other);
         }
         return with(copy -> copy.requestTimeout = other);
     }

@@ -44,7 +44,7 @@ public final class AdmissionBench {
                 register(server, webhook, authority);
                 progress.println("  warming up");
                 server.creates(options.slice().multipliedBy(4), REVIEWED, FIRST_CLIENTS);
-                progress.println("  taking turns");
+                progress.println("  measuring");
                 List<Turn> turns = new ArrayList<>();
                 for (int i = 0; i < 2 * TURNS; i++) {
                     turns.add(turn(server, direct));

@@ -60,7 +60,7 @@ public final class Bench {
         try (WorkDirectory directory = new WorkDirectory()) {
             return new Bench(options, progress, directory.path()).run();
         } catch (IOException e) {
-            throw new BenchException("cannot make or delete a temporary directory: " + e.getMessage(), e);
+            throw new BenchException("cannot create or delete a temporary directory: " + e.getMessage(), e);
         }
     }
 
@@ -114,7 +114,7 @@ public final class Bench {
         double busy = system.getSystemLoadAverage();
         String text = String.format(
                 Locale.ROOT, "Java %s, %d CPUs, load %.1f at the start", Runtime.version(), processors, busy);
-        return text + (busy > processors / 2.0 ? ": other work disturbs these figures\n" : "\n");
+        return text + (busy > processors / 2.0 ? ": other processes may skew these results\n" : "\n");
     }
 
     private void measureDavit(ServerProcess raw, Target rawTarget, boolean custom) {
@@ -145,7 +145,7 @@ public final class Bench {
             double bytesPerObject = davit.get(Figure.LIST_SIZE).orElseThrow() * 1e6 / suite.objects();
             beside.put(Figure.MEMORY_OBJECT, bytesPerObject);
         }
-        progress.println("  starting again, with all objects");
+        progress.println("  restarting with all objects");
         try (ServerProcess server = startMeasured(custom);
                 Target target = target(server, token)) {
             target.read(samples.collection()).block(LONG_PATIENCE);
@@ -156,7 +156,7 @@ public final class Bench {
     }
 
     private void measureDefinitions(String token) {
-        progress.println("  " + options.definitions() + " large definitions");
+        progress.println("  " + options.definitions() + " large CRDs");
         try (ServerProcess server = startDavit(directory.resolve("definitions"));
                 Target target = target(server, token)) {
             new ManyDefinitions().create(target, options.definitions());
@@ -215,7 +215,7 @@ public final class Bench {
                 fanout(target, FEW_WATCHERS, options.slice().dividedBy(2), line).cpuMicrosPerDelivery());
         Fanouts.put(beside, fanout(target, options.watchers(), options.slice(), line));
         beside.put(Figure.MEMORY_LOADED, raw.usage().memory() / 1e6);
-        progress.println("  bare log");
+        progress.println("  fsync baseline");
         byte[] entry = new byte[objectBytes];
         beside.put(
                 Figure.CREATE_1,
@@ -265,14 +265,14 @@ public final class Bench {
                 suite.run();
             } catch (RuntimeException e) {
                 // keep the earlier results, which took minutes, if the peer fails
-                peerProblem = "the peer was not measured to the end: " + e.getMessage() + "\n";
+                peerProblem = "the peer's measurements are incomplete: " + e.getMessage() + "\n";
                 progress.println(peerProblem.strip());
             }
             if (idle > 0) {
                 figures.put(Figure.MEMORY_IDLE, idle / 1e6);
                 figures.put(Figure.MEMORY_LOADED, usage.memory() / 1e6);
             }
-            progress.println("  removing what was made");
+            progress.println("  cleaning up");
             String left = suite.removeAll();
             if (!left.isEmpty()) {
                 peerProblem += "the peer has not yet removed " + left + "\n";
@@ -341,7 +341,7 @@ public final class Bench {
                 .map(line -> new String(
                         Base64.getDecoder().decode(line.substring(key.length()).strip()), StandardCharsets.US_ASCII))
                 .findFirst()
-                .orElseThrow(() -> new BenchException(kubeconfig + " embeds no authority"));
+                .orElseThrow(() -> new BenchException(kubeconfig + " contains no CA certificate"));
     }
 
     private static void copy(Figures figures, Figure from, Figure to) {

@@ -103,7 +103,7 @@ final class Fanout {
                 .response((response, body) -> {
                     if (response.status().code() != 200) {
                         return Mono.error(new BenchException(
-                                "a watch was answered with " + response.status().code()));
+                                "a watch failed with HTTP " + response.status().code()));
                     }
                     arrivals.opened();
                     return body.doOnNext(part -> countLines(part, lines, arrivals));
@@ -187,8 +187,8 @@ final class Fanout {
                 throw new BenchException("a watch could not be opened: " + thrown.getMessage(), thrown);
             }
             if (!all) {
-                throw new BenchException("of " + count + " watches only " + opened.availablePermits()
-                        + " were answered within " + Target.PATIENCE.toSeconds() + " s");
+                throw new BenchException("only " + opened.availablePermits() + " of " + count
+                        + " watches opened within " + Target.PATIENCE.toSeconds() + " s");
             }
             opened.release(count);
         }

@@ -39,7 +39,7 @@ public final class ReviewBench {
                 Target asked = target(webhooks.values().iterator().next().resolve("/"));
                 Target beside = target(URI.create(raw.url()))) {
             for (int i = -FIRST_TURNS; i < TURNS; i++) {
-                progress.println(i < 0 ? "  warming up" : "  turn " + (i + 1));
+                progress.println(i < 0 ? "  warming up" : "  round " + (i + 1));
                 if (i == 0) {
                     turns.clear();
                 }

@@ -58,8 +58,8 @@ public final class SecurityBench {
             String log = directory.resolve("audit.log").toString();
             try (SecuredServer audited =
                     start("audited", FEW, "--audit-policy-file", policy(), "--audit-log-path", log)) {
-                compare("create, audited at the level Metadata", "not", () -> creates(audited), () -> creates(plain));
-                compare("consistent GET, the same", "not", () -> reads(audited), () -> reads(plain));
+                compare("create, audited at Metadata level", "off", () -> creates(audited), () -> creates(plain));
+                compare("consistent GET, audited", "off", () -> reads(audited), () -> reads(plain));
             }
         }
         return table.toString();

@@ -120,9 +120,9 @@ public final class ServerProcess implements AutoCloseable {
     private static String said(Path errors) {
         try {
             String text = Files.readString(errors).strip();
-            return text.isEmpty() ? "it said nothing" : text;
+            return text.isEmpty() ? "it wrote nothing to standard error" : text;
         } catch (IOException e) {
-            return "and what it said cannot be read: " + e.getMessage();
+            return "cannot read its standard error: " + e.getMessage();
         }
     }
 }

@@ -137,7 +137,7 @@ final class Suite {
                 }
                 Mono.delay(AGAIN_AFTER).block();
             } catch (RuntimeException e) {
-                say("deleting " + path + " failed and is tried again: " + e.getMessage());
+                say("deleting " + path + " failed, retrying: " + e.getMessage());
             }
         }
         return false;
@@ -302,7 +302,7 @@ final class Suite {
     }
 
     private void rules() {
-        say("create under rules in CEL");
+        say("create with CEL rules");
         ruled.run(figures, CLIENTS, options.slice());
     }
 

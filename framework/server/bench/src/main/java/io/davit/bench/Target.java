@@ -196,7 +196,7 @@ final class Target implements AutoCloseable {
     }
 
     private static BenchException unexpected(int code, String path, String text) {
-        return new BenchException(path + " was answered with " + code + (text.isEmpty() ? "" : ": " + text.strip()));
+        return new BenchException(path + " returned HTTP " + code + (text.isEmpty() ? "" : ": " + text.strip()));
     }
 
     private static SslContextBuilder tlsOf(Login login) {

@@ -56,7 +56,7 @@ class LoadTest {
     void anUnexpectedAnswerEndsTheLoad() {
         assertThatThrownBy(() -> Load.run(target.usage(), 2, MOMENT, client -> target.get("/nothing")))
                 .isInstanceOf(BenchException.class)
-                .hasMessageContaining("/nothing was answered with 404");
+                .hasMessageContaining("/nothing returned HTTP 404");
     }
 
     @Test

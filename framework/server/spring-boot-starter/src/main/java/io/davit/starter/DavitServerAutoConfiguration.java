@@ -146,9 +146,7 @@ public final class DavitServerAutoConfiguration {
 
     private static void announce(DavitServer server, @Nullable Path kubeconfig) {
         if (kubeconfig == null) {
-            LOG.info(
-                    "The Kubernetes API is at {}; davit.server.kubeconfig says where to write a kubeconfig",
-                    server.url());
+            LOG.info("The Kubernetes API is at {}; set davit.server.kubeconfig to write a kubeconfig", server.url());
             return;
         }
         Path file = kubeconfig.toAbsolutePath().normalize();

@@ -23,14 +23,14 @@ final class DavitServerMetrics implements MeterBinder {
     public void bindTo(MeterRegistry registry) {
         OUTCOMES.forEach((digit, outcome) -> FunctionCounter.builder(
                         "davit.server.requests", Metrics.REQUESTS, requests -> answered(requests, digit))
-                .description("Requests that the API server has answered")
+                .description("Requests that the API server has completed")
                 .tag("outcome", outcome)
                 .register(registry));
         Gauge.builder("davit.server.requests.active", () -> sum(Metrics.INFLIGHT_REQUESTS.cells()))
-                .description("Requests that the API server is answering")
+                .description("Requests that the API server is currently processing")
                 .register(registry);
         Gauge.builder("davit.server.watches", () -> sum(Metrics.LONG_RUNNING_REQUESTS.cells()))
-                .description("Watches and other requests that last as long as the client wants")
+                .description("Open long-running requests, such as watches")
                 .register(registry);
     }
 

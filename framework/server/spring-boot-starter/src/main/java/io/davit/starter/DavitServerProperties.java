@@ -35,8 +35,10 @@ record DavitServerProperties(
 
     DavitServerProperties {
         require(port >= 0 && port <= 65535, "port must be between 0 and 65535, not " + port);
-        require(keepHistory.isPositive(), "keep-history must be longer than " + keepHistory);
-        require(!eventTtl.isNegative(), "event-ttl must be a time, or 0 for ever, not " + eventTtl);
+        require(keepHistory.isPositive(), "keep-history must be positive, not " + keepHistory);
+        require(
+                !eventTtl.isNegative(),
+                "event-ttl must be a positive duration, or 0 to disable expiry, not " + eventTtl);
     }
 
     private static void require(boolean right, String rule) {

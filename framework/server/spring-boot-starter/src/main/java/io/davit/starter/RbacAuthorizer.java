@@ -43,7 +43,7 @@ public final class RbacAuthorizer implements Authorizer {
         Authorizer roles = stored;
         if (roles == null) {
             throw new IllegalStateException(
-                    "the API server has not started yet: ask for rights in a request, not before");
+                    "the API server has not started yet: authorization is only available while it serves requests");
         }
         return roles;
     }

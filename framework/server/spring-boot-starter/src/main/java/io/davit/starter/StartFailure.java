@@ -33,7 +33,7 @@ final class StartFailure extends RuntimeException {
         } catch (UnusableFileException | PkiException | StoreException e) {
             throw new StartFailure(
                     "The API server cannot start: " + e.getMessage() + ".",
-                    "Correct " + property + ", or what the message names.",
+                    "Correct " + property + ", or the file or setting that the message names.",
                     e);
         }
     }
@@ -49,7 +49,7 @@ final class StartFailure extends RuntimeException {
             throw new StartFailure(
                     "The API server cannot listen on " + properties.address() + ", port " + properties.port() + ": "
                             + reason(e) + ".",
-                    "Stop what listens there, or change davit.server.port or davit.server.address; port 0 picks a free one.",
+                    "Stop the process that uses the port, or change davit.server.port or davit.server.address; port 0 picks a free one.",
                     e);
         }
     }

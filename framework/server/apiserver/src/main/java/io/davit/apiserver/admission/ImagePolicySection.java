@@ -26,7 +26,7 @@ final class ImagePolicySection {
         policy.has("retryBackoff");
         policy.end();
         if (file.isEmpty()) {
-            policy.errors().required(policy.at("kubeConfigFile"), "it names the server to ask");
+            policy.errors().required(policy.at("kubeConfigFile"), "must reference the webhook's kubeconfig");
             return null;
         }
         try {
@@ -36,7 +36,7 @@ final class ImagePolicySection {
                         .invalid(
                                 policy.at("kubeConfigFile"),
                                 file,
-                                "the server decides which images may run: its URL must begin with https");
+                                "the image policy webhook's URL must begin with https");
             }
             return new ImageReviews.Settings(target, allowed, refused, allowsFailures);
         } catch (RuntimeException e) {
@@ -53,7 +53,7 @@ final class ImagePolicySection {
                     .invalid(
                             policy.at(name),
                             seconds,
-                            "must be between 1 and " + LONGEST + " seconds, or -1 to remember nothing");
+                            "must be between 1 and " + LONGEST + " seconds, or -1 to disable caching");
         }
         return seconds == 0 ? usual : Duration.ofSeconds(Math.max(0, seconds));
     }

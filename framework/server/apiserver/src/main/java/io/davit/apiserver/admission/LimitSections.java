@@ -34,7 +34,7 @@ final class LimitSections {
         }
         configuration.end();
         if (limits.isEmpty()) {
-            configuration.errors().required(configuration.at("limits"), "at least one is needed");
+            configuration.errors().required(configuration.at("limits"), "at least one limit is required");
         }
         return limits;
     }

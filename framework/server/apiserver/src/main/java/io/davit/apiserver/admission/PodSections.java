@@ -67,7 +67,9 @@ final class PodSections {
         configuration.textsByName(name).forEach((namespace, text) -> {
             Map<String, String> labels = PodNodeSelector.labels(text);
             if (labels == null) {
-                configuration.errors().invalid(configuration.at(name).child(namespace), text, "must be like a=b,c=d");
+                configuration
+                        .errors()
+                        .invalid(configuration.at(name).child(namespace), text, "must have the form a=b,c=d");
             } else {
                 allowed.put(namespace, labels);
             }

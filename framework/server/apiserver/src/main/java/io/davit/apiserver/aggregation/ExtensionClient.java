@@ -231,7 +231,7 @@ public final class ExtensionClient implements AutoCloseable {
                     : Pem.certificates(Base64.getMimeDecoder().decode(server.caBundle()));
             return ClientTls.trusting(authorities, shown);
         } catch (GeneralSecurityException e) {
-            throw new IllegalArgumentException("spec.caBundle has no certificates in PEM", e);
+            throw new IllegalArgumentException("spec.caBundle contains no PEM certificates", e);
         }
     }
 

@@ -264,7 +264,7 @@ public final class ExtensionServers implements AutoCloseable {
         } catch (ApiException e) {
             throw new WebhookFailure("no JSON: " + e.getMessage());
         } catch (IllegalStateException e) {
-            throw new WebhookFailure("no answer within " + PATIENCE.toSeconds() + " seconds");
+            throw new WebhookFailure("no response within " + PATIENCE.toSeconds() + " seconds");
         }
     }
 
@@ -308,7 +308,7 @@ public final class ExtensionServers implements AutoCloseable {
                     false,
                     WriteOptions.system("kube-apiserver"));
         } catch (ApiException e) {
-            LOG.debug("the status of {} is written next time: {}", target.name(), e.message());
+            LOG.debug("failed to update the status of {}, will retry: {}", target.name(), e.message());
         }
     }
 

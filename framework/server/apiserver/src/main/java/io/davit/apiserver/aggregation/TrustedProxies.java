@@ -32,7 +32,7 @@ public record TrustedProxies(
         groupHeaders = List.copyOf(groupHeaders);
         extraPrefixes = List.copyOf(extraPrefixes);
         if (authorities.isEmpty() || userHeaders.isEmpty()) {
-            throw new IllegalArgumentException("proxies need an authority, and a header for the user's name");
+            throw new IllegalArgumentException("trusted proxies require a CA and a user name header");
         }
     }
 

@@ -64,7 +64,7 @@ final class EventQueue implements AutoCloseable {
     void add(AuditEvent event) {
         if (bytes.addAndGet(event.size()) > MOST_BYTES) {
             bytes.addAndGet(-event.size());
-            lost(1, "more events come than can be written");
+            lost(1, "the audit buffer is full");
             return;
         }
         waiting.add(new Item(event));
@@ -106,7 +106,7 @@ final class EventQueue implements AutoCloseable {
         long now = System.nanoTime();
         long before = told.get();
         if (now - before >= SILENCE.toNanos() && told.compareAndSet(before, now)) {
-            LOG.error("audit events are lost backend={} reason={}", name, why);
+            LOG.error("dropping audit events backend={} reason={}", name, why);
         }
     }
 

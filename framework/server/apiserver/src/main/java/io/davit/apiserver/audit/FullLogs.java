@@ -83,7 +83,7 @@ final class FullLogs {
                     }
                 }
             } catch (IOException e) {
-                LOG.warn("full audit logs cannot be tidied up directory={} reason={}", log.getParent(), e.toString());
+                LOG.warn("failed to clean up rotated audit logs directory={} reason={}", log.getParent(), e.toString());
             }
         });
     }

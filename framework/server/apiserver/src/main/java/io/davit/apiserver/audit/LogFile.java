@@ -34,7 +34,7 @@ final class LogFile implements LogBackend.Lines {
     static LogFile open(AuditOptions.Log log, Clock clock) {
         Path path = log.path().toAbsolutePath().normalize();
         if (Files.isDirectory(path)) {
-            throw new AuditException("the audit log " + log.path() + " is a directory: name a file in it");
+            throw new AuditException("the audit log " + log.path() + " is a directory: specify a file");
         }
         try {
             Files.createDirectories(path.resolveSibling(""));

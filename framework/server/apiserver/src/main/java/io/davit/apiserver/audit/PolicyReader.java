@@ -46,7 +46,7 @@ final class PolicyReader {
         }
         root.end();
         if (rules.isEmpty()) {
-            errors.required(root.at("rules"), "without a rule, nothing is logged");
+            errors.required(root.at("rules"), "at least one rule is required");
         }
         return new AuditPolicy(rules);
     }

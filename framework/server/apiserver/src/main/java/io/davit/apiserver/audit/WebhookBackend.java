@@ -62,7 +62,7 @@ final class WebhookBackend implements EventQueue.Backend {
             if (isOver(began, pause)) {
                 throw new IOException(failure);
             }
-            LOG.warn("audit events wait to be sent again url={} reason={}", target.server(), failure);
+            LOG.warn("failed to send audit events, will retry url={} reason={}", target.server(), failure);
             ending.await(pause.toNanos(), TimeUnit.NANOSECONDS);
             if (ending.getCount() == 0) {
                 Thread.sleep(FIRST_PAUSE);
@@ -112,7 +112,7 @@ final class WebhookBackend implements EventQueue.Backend {
         if (code == 429 || code >= 500) {
             return "HTTP " + code;
         }
-        throw new IOException(target.server() + " refuses them with HTTP " + code);
+        throw new IOException(target.server() + " rejected the audit events with HTTP " + code);
     }
 
     @Override

@@ -80,7 +80,7 @@ final class AuthorizationConfiguration {
         String word = entry.text("type");
         AuthorizerType type = AuthorizerType.of(word);
         if (word.isEmpty()) {
-            errors.required(entry.at("type"), "it is one of " + String.join(", ", TYPES));
+            errors.required(entry.at("type"), "must be one of " + String.join(", ", TYPES));
         } else if (type == null) {
             errors.notSupported(entry.at("type"), word, TYPES);
         } else if (!known.add(type) && type != AuthorizerType.WEBHOOK) {
@@ -92,7 +92,7 @@ final class AuthorizationConfiguration {
     private String name(Section entry, Set<String> known) {
         String name = entry.text("name");
         if (name.isEmpty()) {
-            errors.required(entry.at("name"), "metrics and the log call the authorizer by it");
+            errors.required(entry.at("name"), "identifies the authorizer in metrics and logs");
         } else if (!known.add(name)) {
             errors.duplicate(entry.at("name"), name);
         } else {
@@ -152,7 +152,7 @@ final class AuthorizationConfiguration {
     private String oneOf(Section section, String name, List<String> words) {
         String word = section.text(name);
         if (word.isEmpty()) {
-            errors.required(section.at(name), "it is " + String.join(" or ", words));
+            errors.required(section.at(name), "must be " + String.join(" or ", words));
         } else if (!words.contains(word)) {
             errors.notSupported(section.at(name), word, words);
         }
@@ -189,7 +189,7 @@ final class AuthorizationConfiguration {
             return null;
         }
         if (file.isEmpty()) {
-            errors.required(connection.at("kubeConfigFile"), "it names the server to ask");
+            errors.required(connection.at("kubeConfigFile"), "must reference the webhook's kubeconfig");
             return null;
         }
         if (!Path.of(file).isAbsolute()) {
@@ -210,7 +210,7 @@ final class AuthorizationConfiguration {
             errors.invalid(
                     connection.at("kubeConfigFile"),
                     server.toString(),
-                    "the server decides who may do what: its URL must begin with https");
+                    "the authorization webhook's URL must begin with https");
         }
         return target;
     }
@@ -235,7 +235,7 @@ final class AuthorizationConfiguration {
             String text = entry.text("expression");
             entry.end();
             if (text.isBlank()) {
-                errors.required(entry.at("expression"), "it is a condition in CEL");
+                errors.required(entry.at("expression"), "must be a CEL expression");
             } else if (!known.add(text)) {
                 errors.duplicate(entry.at("expression"), text);
             } else {

@@ -35,14 +35,14 @@ public final class ConfigurationText {
         try {
             YamlBody body = YamlBody.read(text.getBytes(StandardCharsets.UTF_8));
             if (!body.duplicates().isEmpty()) {
-                throw new ConfigurationException("a key is set twice: " + String.join(", ", body.duplicates()));
+                throw new ConfigurationException("duplicate keys: " + String.join(", ", body.duplicates()));
             }
             if (!body.root().isObject()) {
-                throw new ConfigurationException("it holds no " + what);
+                throw new ConfigurationException("the file contains no " + what);
             }
             return body.root();
         } catch (YamlBody.Unreadable e) {
-            throw new ConfigurationException("it is no YAML: " + e.message());
+            throw new ConfigurationException("invalid YAML: " + e.message());
         }
     }
 }

@@ -217,7 +217,7 @@ public final class ApiHandler implements WebHandler, ApplicationListener<Context
         boolean tooLarge = refusal.reason() == Reason.REQUEST_ENTITY_TOO_LARGE;
         if (tooLarge) {
             LOG.warn(
-                    "refused a body that is too large method={} path={}",
+                    "rejected a request body that is too large method={} path={}",
                     request.method(),
                     request.info().path());
         }

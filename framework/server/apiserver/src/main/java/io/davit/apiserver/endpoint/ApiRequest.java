@@ -68,7 +68,7 @@ public record ApiRequest(
     static ApiRequest of(ServerWebExchange exchange) {
         ApiRequest request = exchange.getAttribute(ATTRIBUTE);
         if (request == null) {
-            throw new IllegalStateException("the security filter was not passed");
+            throw new IllegalStateException("the request has not passed the security filter");
         }
         return request;
     }

@@ -21,7 +21,7 @@ public final class HealthChecks {
                 registry.store().revision();
                 return "";
             } catch (StoreException e) {
-                return "the store does not answer: " + e.getMessage();
+                return "the store is not responding: " + e.getMessage();
             }
         };
         return List.of(

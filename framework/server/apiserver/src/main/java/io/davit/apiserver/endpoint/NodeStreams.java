@@ -130,7 +130,7 @@ final class NodeStreams {
         String message = text.strip();
         return switch (code) {
             case 400 -> ApiException.badRequest(message);
-            case 401, 403 -> ApiException.internal("the node does not serve this API server: " + message);
+            case 401, 403 -> ApiException.internal("the node rejected this API server's credentials: " + message);
             case 404 -> new ApiException(Reason.NOT_FOUND, message);
             default -> ApiException.internal(message);
         };

@@ -88,7 +88,7 @@ final class PodProxy {
             if (asked.matches("[0-9]{1,5}") && Integer.parseInt(asked) > 0 && Integer.parseInt(asked) < 1 << 16) {
                 return Integer.parseInt(asked);
             }
-            throw ApiException.badRequest("a port of a pod is a number from 1 to 65535, not " + Json.quote(asked));
+            throw ApiException.badRequest("the pod port must be a number from 1 to 65535, not " + Json.quote(asked));
         }
         for (JsonNode container : pod.path("spec").path("containers")) {
             int first = container.path("ports").path(0).path("containerPort").asInt(0);

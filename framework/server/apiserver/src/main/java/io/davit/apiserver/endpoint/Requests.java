@@ -78,7 +78,7 @@ final class Requests {
             return DeleteOptions.parse(Json.object());
         }
         if (!(options instanceof ObjectNode object)) {
-            throw ApiException.badRequest("couldn't get version/kind; DeleteOptions are an object");
+            throw ApiException.badRequest("couldn't get version/kind; DeleteOptions must be an object");
         }
         return DeleteOptions.parse(object);
     }

@@ -56,7 +56,7 @@ final class SnapshotEndpoint {
         } catch (StoreException e) {
             throw new ApiException(Reason.SERVICE_UNAVAILABLE, String.valueOf(e.getMessage()));
         } catch (IOException e) {
-            throw new UncheckedIOException("the copy could not be sent whole", e);
+            throw new UncheckedIOException("failed to send the complete snapshot", e);
         }
     }
 }

@@ -69,7 +69,7 @@ final class WriteEndpoint {
         try {
             return request.measurement().span().during(() -> answer(request, served, body));
         } catch (StackOverflowError e) {
-            throw ApiException.badRequest("the request nests too deeply to be processed");
+            throw ApiException.badRequest("the request is nested too deeply to be processed");
         }
     }
 

@@ -80,13 +80,13 @@ public final class FollowedFile<T> implements AutoCloseable {
             text = file.get();
             if (!text.equals(current.text) && !text.equals(refused)) {
                 current = read(text);
-                LOG.info("the {} has changed, and holds", name);
+                LOG.info("reloaded the {}", name);
             }
             return text.equals(current.text) ? "" : refused;
         } catch (RuntimeException e) {
             String problem = text.isEmpty() ? String.valueOf(e.getMessage()) : text;
             if (!problem.equals(refused)) {
-                LOG.warn("the {} is not followed, the one before stays: {}", name, e.getMessage());
+                LOG.warn("failed to reload the {}, keeping the previous one: {}", name, e.getMessage());
             }
             return problem;
         }

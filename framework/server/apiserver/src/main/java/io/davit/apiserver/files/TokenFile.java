@@ -61,10 +61,10 @@ public final class TokenFile {
                 throw new UnusableFileException(where + " has an empty user name");
             }
             if (COLUMN_NAMES.matcher(columns.get(0) + "," + columns.get(1)).matches()) {
-                throw new UnusableFileException(where + " has names of columns: remove it");
+                throw new UnusableFileException(where + " is a header row: remove it");
             }
             if (!seen.add(columns.getFirst())) {
-                throw new UnusableFileException(where + " has a token that an earlier line has, too");
+                throw new UnusableFileException(where + " repeats the token of an earlier line");
             }
             tokens.add(token(columns));
         }

@@ -75,7 +75,8 @@ final class AuthenticationConfiguration implements Authenticator {
     private static void checkUnique(Issuer issuer, Collection<String> known, Set<String> documents, Section entry) {
         FieldPath path = entry.at("issuer");
         if (issuer.url().equals(TokenRequests.API_SERVER)) {
-            entry.errors().invalid(path.child("url"), issuer.url(), "it is the issuer of this server's own tokens");
+            entry.errors()
+                    .invalid(path.child("url"), issuer.url(), "must differ from this server's service account issuer");
         }
         if (!issuer.url().isEmpty() && known.contains(issuer.url())) {
             entry.errors().duplicate(path.child("url"), issuer.url());
@@ -155,7 +156,7 @@ final class AuthenticationConfiguration implements Authenticator {
         long last = told.get();
         long now = System.nanoTime();
         if (now - last >= SELDOM && told.compareAndSet(last, now)) {
-            LOG.warn("a token was refused issuer={} reason={}", issuer, refused.getMessage());
+            LOG.warn("rejected a token issuer={} reason={}", issuer, refused.getMessage());
         }
     }
 }

@@ -76,7 +76,7 @@ final class Expression {
         Value value = value(input, budget);
         String text = value.text();
         if (text == null) {
-            throw new RefusedToken("an expression for a text gives " + value.typeName());
+            throw new RefusedToken("an expression must evaluate to a string, but returned " + value.typeName());
         }
         return text;
     }
@@ -89,8 +89,8 @@ final class Expression {
     private Value value(JsonNode input, Budget budget) {
         return switch (program.evaluate(Map.of(variable, input), budget)) {
             case Outcome.Result result -> result.value();
-            case Outcome.Failed failed -> throw new RefusedToken("an expression fails: " + failed.message());
-            case Outcome.OverBudget _ -> throw new RefusedToken("the expressions cost too much");
+            case Outcome.Failed failed -> throw new RefusedToken("an expression failed: " + failed.message());
+            case Outcome.OverBudget _ -> throw new RefusedToken("the expressions exceeded the cost limit");
         };
     }
 }

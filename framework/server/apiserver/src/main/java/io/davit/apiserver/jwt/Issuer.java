@@ -73,7 +73,7 @@ record Issuer(String url, Set<String> audiences, IssuerKeys keys) {
                 errors.invalid(path, url, "URL must not contain a fragment");
             }
         } catch (URISyntaxException e) {
-            errors.invalid(path, url, "it is no URL: " + e.getReason());
+            errors.invalid(path, url, "invalid URL: " + e.getReason());
         }
     }
 
@@ -110,9 +110,7 @@ record Issuer(String url, Set<String> audiences, IssuerKeys keys) {
             return Pem.certificates(pem.getBytes(StandardCharsets.US_ASCII));
         } catch (GeneralSecurityException e) {
             section.errors()
-                    .invalid(
-                            section.at("certificateAuthority"),
-                            "it must be the text of certificates in PEM, not the name of a file");
+                    .invalid(section.at("certificateAuthority"), "must contain PEM certificates, not a file name");
             return List.of();
         }
     }

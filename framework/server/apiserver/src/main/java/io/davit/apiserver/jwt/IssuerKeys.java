@@ -65,8 +65,8 @@ record IssuerKeys(String issuer, URI document, List<X509Certificate> authorities
         try {
             return fetch();
         } catch (IOException e) {
-            LOG.warn("the keys of an issuer of tokens cannot be had issuer={} reason={}", issuer, e.getMessage());
-            throw new JWKSetRetrievalException("no keys of " + issuer, e);
+            LOG.warn("failed to fetch the signing keys of a token issuer issuer={} reason={}", issuer, e.getMessage());
+            throw new JWKSetRetrievalException("failed to fetch the keys of " + issuer, e);
         }
     }
 
@@ -85,7 +85,7 @@ record IssuerKeys(String issuer, URI document, List<X509Certificate> authorities
             JsonNode described = Json.parse(get(client, document));
             String named = described.path("issuer").asString("");
             if (!named.equals(issuer)) {
-                throw new IOException(document + " is about another issuer: " + Json.quote(named));
+                throw new IOException(document + " names a different issuer: " + Json.quote(named));
             }
             String keys = described.path("jwks_uri").asString("");
             if (!keys.startsWith("https://")) {
@@ -93,7 +93,7 @@ record IssuerKeys(String issuer, URI document, List<X509Certificate> authorities
             }
             return JWKSet.parse(new String(get(client, URI.create(keys)), StandardCharsets.UTF_8));
         } catch (ParseException | ApiException | IllegalArgumentException e) {
-            throw new IOException("what it answers cannot be read: " + e.getMessage(), e);
+            throw new IOException("cannot parse the issuer's response: " + e.getMessage(), e);
         }
     }
 

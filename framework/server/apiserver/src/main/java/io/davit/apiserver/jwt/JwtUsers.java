@@ -90,7 +90,7 @@ final class JwtUsers {
             errors.invalid(
                     section.at("claimMappings").child("username", "expression"),
                     username,
-                    "claims.email_verified must be used, too, here or in a claimValidationRule: anybody may claim an"
+                    "claims.email_verified must also be used, here or in a claimValidationRule: anyone can claim an"
                             + " address that is not verified");
         }
     }
@@ -115,9 +115,9 @@ final class JwtUsers {
         try {
             return Json.parseObject(signatures.process(token, null).toBytes());
         } catch (BadJOSEException e) {
-            throw new RefusedToken("it is not signed with a key of the issuer");
+            throw new RefusedToken("the token is not signed with a key of the issuer");
         } catch (JOSEException e) {
-            throw new RefusedToken("the keys of the issuer cannot be had");
+            throw new RefusedToken("failed to fetch the issuer's keys");
         }
     }
 
@@ -125,16 +125,16 @@ final class JwtUsers {
         Instant now = clock.instant();
         List<String> audiences = Claims.texts(claims.path("aud"), "the claim aud");
         if (!claims.path("iss").asString("").equals(issuer.url())) {
-            throw new RefusedToken("it is another issuer's");
+            throw new RefusedToken("the token has a different issuer");
         }
         if (audiences.stream().noneMatch(issuer.audiences()::contains)) {
-            throw new RefusedToken("it is for " + audiences + ", none of which is among the configured audiences");
+            throw new RefusedToken("the token's audiences " + audiences + " match none of the configured audiences");
         }
         if (!now.isBefore(time(claims, "exp", Instant.EPOCH))) {
-            throw new RefusedToken("it has expired, or never does");
+            throw new RefusedToken("the token has expired or has no expiration time");
         }
         if (now.plus(CLOCK_AHEAD).isBefore(time(claims, "nbf", Instant.EPOCH))) {
-            throw new RefusedToken("it is valid only later");
+            throw new RefusedToken("the token is not valid yet");
         }
     }
 

@@ -29,7 +29,7 @@ record Mapping(String claim, String prefix, @Nullable Expression expression) {
         }
         if (!claim.isEmpty() && prefix == null) {
             section.errors()
-                    .required(section.at("prefix"), "prefix is required when claim is set; \"\" stands for none");
+                    .required(section.at("prefix"), "prefix is required when claim is set; use \"\" for no prefix");
         }
         if (!text.isEmpty() && prefixed && prefix != null) {
             section.errors().invalid(section.at("prefix"), prefix, "prefix can't be set when expression is set");

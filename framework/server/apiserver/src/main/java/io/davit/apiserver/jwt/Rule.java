@@ -81,10 +81,10 @@ record Rule(String claim, String requiredValue, @Nullable Expression expression,
     /** Throws if the claims or the user violate the rule. */
     void check(JsonNode input, Budget budget) {
         if (expression != null && !expression.holds(input, budget)) {
-            throw new RefusedToken("a rule does not hold: " + message);
+            throw new RefusedToken("a validation rule failed: " + message);
         }
         if (!claim.isEmpty() && !Claims.text(input, claim).equals(requiredValue)) {
-            throw new RefusedToken("the claim " + claim + " has not the required value");
+            throw new RefusedToken("the claim " + claim + " does not have the required value");
         }
     }
 }

@@ -62,7 +62,7 @@ public record NodeAddress(String host, int port, String fingerprint) {
                     ? InetSocketAddress.createUnresolved(host, port)
                     : new InetSocketAddress(InetAddress.getByAddress(address), port);
         } catch (UnknownHostException e) {
-            throw new IllegalStateException("addresses of these lengths are known", e);
+            throw new IllegalStateException("unexpected address length", e);
         }
     }
 

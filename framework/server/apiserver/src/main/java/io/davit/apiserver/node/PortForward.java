@@ -74,7 +74,7 @@ final class PortForward extends ChannelDuplexHandler {
                 .schedule(
                         () -> {
                             if (!open) {
-                                fail(node, "the node does not answer");
+                                fail(node, "the node is not responding");
                             }
                         },
                         PATIENCE_SECONDS,

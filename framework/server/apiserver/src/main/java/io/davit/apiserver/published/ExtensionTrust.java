@@ -55,7 +55,7 @@ public final class ExtensionTrust {
                 return map;
             });
         } catch (ApiException e) {
-            LOG.warn("extension API servers cannot be told whom to trust reason={}", e.message());
+            LOG.warn("failed to publish the authentication ConfigMap for extension API servers reason={}", e.message());
         }
     }
 

@@ -54,7 +54,7 @@ public final class KubernetesEndpoints {
             }
             slices(registry, servers);
         } catch (ApiException e) {
-            LOG.warn("the endpoints of the Service kubernetes cannot be written reason={}", e.message());
+            LOG.warn("failed to update the endpoints of the kubernetes Service reason={}", e.message());
         }
     }
 

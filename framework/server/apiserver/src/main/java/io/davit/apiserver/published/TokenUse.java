@@ -49,7 +49,7 @@ public final class TokenUse {
                 return data.has(SINCE) ? map : withText(map, data, SINCE);
             });
         } catch (ApiException e) {
-            LOG.warn("nobody is told since when uses of tokens are noted reason={}", e.message());
+            LOG.warn("failed to record the start of legacy token tracking reason={}", e.message());
         }
     }
 
@@ -57,7 +57,7 @@ public final class TokenUse {
     public void note(String namespace, String secret) {
         LocalDate today = today();
         if (!today.equals(noted.put(namespace + "/" + secret, today))) {
-            Thread.ofVirtual().name("note use of token").start(() -> write(namespace, secret));
+            Thread.ofVirtual().name("legacy-token-tracker").start(() -> write(namespace, secret));
         }
     }
 
@@ -68,7 +68,10 @@ public final class TokenUse {
                             object, object.withObjectProperty("metadata").withObjectProperty("labels"), LAST_USED));
         } catch (ApiException e) {
             LOG.debug(
-                    "the use of a token is not noted namespace={} secret={} reason={}", namespace, secret, e.message());
+                    "failed to record the use of a legacy token namespace={} secret={} reason={}",
+                    namespace,
+                    secret,
+                    e.message());
         }
     }
 

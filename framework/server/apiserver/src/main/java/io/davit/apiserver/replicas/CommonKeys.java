@@ -41,8 +41,8 @@ public final class CommonKeys {
                         theirs.path(ExtensionTrust.PROXIES).asString(""))
                 || !accountKeys.stream().allMatch(keyring.accountKeys()::trusts)) {
             throw new StoreException(
-                    "the servers that run on this store have another authority, or other keys for service accounts. Copy ca.*, front-proxy-ca.* and"
-                            + " sa.* from the directory pki of one of them, and delete the other files in this server's");
+                    "the other servers on this store use a different CA or different service account keys. Copy ca.*, front-proxy-ca.* and"
+                            + " sa.* from the pki directory of one of them, and delete the other files in this server's pki directory");
         }
     }
 

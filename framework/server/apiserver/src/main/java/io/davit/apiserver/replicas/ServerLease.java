@@ -126,7 +126,10 @@ public final class ServerLease implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (ApiException | StoreException e) {
-            LOG.info("the Lease of this server expires by itself name={} reason={}", name, e.getMessage());
+            LOG.info(
+                    "failed to delete this server's Lease, leaving it to expire name={} reason={}",
+                    name,
+                    e.getMessage());
         }
     }
 
@@ -145,7 +148,7 @@ public final class ServerLease implements AutoCloseable {
         try {
             renew();
         } catch (RuntimeException e) { // the next renewal may succeed, whatever the failure
-            LOG.warn("the Lease of this server is not renewed name={} reason={}", name, e.getMessage());
+            LOG.warn("failed to renew this server's Lease name={} reason={}", name, e.getMessage());
         }
     }
 

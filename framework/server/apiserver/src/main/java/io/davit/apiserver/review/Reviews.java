@@ -77,7 +77,7 @@ public final class Reviews {
                 yield review.set("status", allowed(spec, subject(spec)));
             }
             case "SelfSubjectRulesReview" -> rules(review, spec, caller);
-            default -> throw new IllegalArgumentException(kind + " is no review");
+            default -> throw new IllegalArgumentException(kind + " is not a review kind");
         };
     }
 

@@ -60,7 +60,7 @@ final class ClientTrust extends X509ExtendedTrustManager {
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String type) throws CertificateException {
-        throw new CertificateException("there is no client here");
+        throw new CertificateException("this trust manager only verifies clients");
     }
 
     @Override
@@ -101,7 +101,7 @@ final class ClientTrust extends X509ExtendedTrustManager {
         if (now - last >= WHILE && told.compareAndSet(last, now)) {
             X509Certificate shown = chain[0];
             LOG.warn(
-                    "a client was refused: its certificate for {} {}",
+                    "rejected a client: its certificate for {} {}",
                     shown.getSubjectX500Principal().getName(),
                     reason(shown));
         }
@@ -110,12 +110,12 @@ final class ClientTrust extends X509ExtendedTrustManager {
     private static String reason(X509Certificate shown) {
         try {
             shown.checkValidity();
-            return "is not one of this server's authority. Give it this server's kubeconfig";
+            return "is not signed by this server's CA. Use this server's kubeconfig";
         } catch (CertificateExpiredException e) {
-            return "ended at " + shown.getNotAfter().toInstant() + ". Give it the kubeconfig of now";
+            return "expired at " + shown.getNotAfter().toInstant() + ". Use the current kubeconfig";
         } catch (CertificateNotYetValidException e) {
-            return "is valid only from " + shown.getNotBefore().toInstant()
-                    + " on. It was made while the clock was ahead, or the clock is behind now: give it the kubeconfig of now";
+            return "is not valid until " + shown.getNotBefore().toInstant()
+                    + ". The clock was ahead when it was issued, or is behind now. Use the current kubeconfig";
         }
     }
 

@@ -55,7 +55,7 @@ public final class LocalCalls implements AutoCloseable {
                         new LocalResponse(answer))
                 .subscribe(null, answer::completeExceptionally, () -> {
                     if (!answer.isDone()) {
-                        answer.completeExceptionally(new IOException("the request ended without an answer"));
+                        answer.completeExceptionally(new IOException("the request ended without a response"));
                     }
                 });
         var _ = answer.whenComplete((_, failure) -> {

@@ -102,7 +102,7 @@ final class PlainExchange implements ServerWebExchange {
 
     @Override
     public void addUrlTransformer(Function<String, String> transformer) {
-        throw new UnsupportedOperationException("no answer has addresses to transform");
+        throw new UnsupportedOperationException("URL transformation is not supported");
     }
 
     @Override

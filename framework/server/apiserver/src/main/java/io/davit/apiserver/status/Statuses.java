@@ -30,8 +30,7 @@ public final class Statuses {
     private Statuses() {}
 
     /** Builds a failure Status. {@code details} is omitted only for {@link Details#NONE}. */
-    @SuppressWarnings(
-            "ReferenceEquality") // compared by identity: NONE means absent, which differs from empty details
+    @SuppressWarnings("ReferenceEquality") // compared by identity: NONE means absent, which differs from empty details
     public static ObjectNode of(ApiException refusal) {
         ObjectNode status = status("Failure");
         put((ObjectNode) status.path("metadata"), "continue", refusal.continueToken());

@@ -85,7 +85,7 @@ public final class Transformer {
     public ObjectNode list(ObjectNode metadata, List<Viewed> objects) {
         return switch (transform) {
             case Transform.None none ->
-                throw new IllegalStateException("lists that are not transformed have their own form");
+                throw new IllegalStateException("only Table and metadata lists can be transformed");
             case Transform.Table table -> table(table, metadata, objects, true);
             case Transform.Metadata one ->
                 throw notAcceptable(

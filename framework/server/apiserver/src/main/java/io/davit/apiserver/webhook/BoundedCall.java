@@ -34,7 +34,7 @@ public final class BoundedCall {
             return answer.body();
         } catch (TimeoutException e) {
             sent.cancel(true);
-            throw new IOException("no answer from " + request.uri() + " in time", e);
+            throw new IOException("timed out waiting for a response from " + request.uri(), e);
         } catch (ExecutionException e) {
             throw new IOException("cannot reach " + request.uri() + ": " + reason(e), e);
         } catch (InterruptedException e) {

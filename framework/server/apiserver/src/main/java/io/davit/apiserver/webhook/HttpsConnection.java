@@ -114,7 +114,7 @@ final class HttpsConnection implements AutoCloseable {
                             Thread.ofPlatform().name("webhook-lookup").daemon()::start)
                     .get();
         } catch (CancellationException | ExecutionException e) {
-            throw new SocketException("the lookup of " + address.getHostString() + " has ended", e);
+            throw new SocketException("the DNS lookup of " + address.getHostString() + " was aborted", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted");

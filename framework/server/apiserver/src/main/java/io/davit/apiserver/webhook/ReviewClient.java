@@ -61,7 +61,7 @@ public final class ReviewClient implements AutoCloseable {
                 return Json.parse(BoundedCall.send(client, request.build(), left))
                         .path("status");
             } catch (ApiException e) {
-                throw failure(target.server() + " answered no JSON: " + e.message(), e);
+                throw failure(target.server() + " returned invalid JSON: " + e.message(), e);
             } catch (IOException e) {
                 if (attempt == ATTEMPTS || System.nanoTime() - end >= 0) {
                     throw failure(String.valueOf(e.getMessage()), e);

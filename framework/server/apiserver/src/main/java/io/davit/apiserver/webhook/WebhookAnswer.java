@@ -25,7 +25,7 @@ record WebhookAnswer(int code, String contentType, byte[] body) {
         }
         byte[] body = entity.getContent().readNBytes(LARGEST + 1);
         if (body.length > LARGEST) {
-            throw new WebhookFailure("the answer is larger than " + LARGEST + " bytes");
+            throw new WebhookFailure("the response is larger than " + LARGEST + " bytes");
         }
         return new WebhookAnswer(response.getCode(), Objects.requireNonNullElse(entity.getContentType(), ""), body);
     }

@@ -111,7 +111,7 @@ class AdmissionConfigurationTest {
             quoteCharacter = '~',
             value = {
                 "enforce: baseline | enforce: basic | defaults.enforce: Invalid value: \"basic\": must be one of privileged",
-                "zone=a, | zone, | podNodeSelectorPluginConfig.shop: Invalid value: \"zone,disk=fast\": must be like a=b,c=d",
+                "zone=a, | zone, | podNodeSelectorPluginConfig.shop: Invalid value: \"zone,disk=fast\": must have the form a=b,c=d",
                 "qps: 50 | qps: 0 | limits[0].qps: Invalid value: 0: must be positive",
                 "type: User | type: Users | limits[1].type: Unsupported value: \"Users\"",
                 "resource: pods | apiGroup: apps | limitedResources[0].resource: Required value",
@@ -139,7 +139,7 @@ class AdmissionConfigurationTest {
             quoteCharacter = '~',
             value = {
                 "ImagePolicyWebhook | Other | plugins[0].name: Unsupported value: \"Other\"",
-                "/k | | plugins[0].configuration.imagePolicy.kubeConfigFile: Required value: it names the server to ask",
+                "/k | | plugins[0].configuration.imagePolicy.kubeConfigFile: Required value: must reference the webhook's kubeconfig",
                 "50 | 1801 | plugins[0].configuration.imagePolicy.allowTTL: Invalid value: 1801: must be between 1 and 1800 seconds",
                 "allowTTL | allow | plugins[0].configuration.imagePolicy.allow: Forbidden: unknown field",
             })

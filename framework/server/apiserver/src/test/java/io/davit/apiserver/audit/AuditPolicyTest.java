@@ -105,8 +105,8 @@ class AuditPolicyTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "''                     | it holds no Policy",
-                "just text              | it holds no Policy",
+                "''                     | the file contains no Policy",
+                "just text              | the file contains no Policy",
                 "kind: Policy           | apiVersion: Unsupported value",
                 "'{a: b'                | yaml: "
             })

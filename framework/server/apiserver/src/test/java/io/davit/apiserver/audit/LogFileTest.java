@@ -65,7 +65,7 @@ class LogFileTest {
     @Test
     void tellsWhyALogCannotBeWritten() throws IOException {
         assertThatThrownBy(() -> LogFile.open(log(directory, 0, 0, false), NOON))
-                .hasMessageEndingWith("is a directory: name a file in it");
+                .hasMessageEndingWith("is a directory: specify a file");
         Files.writeString(directory.resolve("file"), "");
         assertThatThrownBy(() -> LogFile.open(log(directory.resolve("file/audit.log"), 0, 0, false), NOON))
                 .isInstanceOf(AuditException.class)

@@ -48,7 +48,7 @@ class AuthorizationConfigurationTest {
                 "Deny | Ignore | authorizers[0].webhook.failurePolicy: Unsupported value: \"Ignore\": supported values: \"NoOpinion\", \"Deny\"",
                 "/w | w | authorizers[0].webhook.connectionInfo.kubeConfigFile: Invalid value: \"w\": must be an absolute path",
                 "/w | /gone | authorizers[0].webhook.connectionInfo.kubeConfigFile: Invalid value: \"/gone\": there is no such file",
-                "/w | /plain | its URL must begin with https",
+                "/w | /plain | the authorization webhook's URL must begin with https",
                 "KubeConfigFile\" | InClusterConfig\" | authorizers[0].webhook.connectionInfo.type: Unsupported value: \"InClusterConfig\"",
                 "request.user != 'x' | request.user | authorizers[0].webhook.matchConditions[0].expression: Invalid value: \"request.user\": must evaluate to bool but got string",
                 "request.user | request.usr | authorizers[0].webhook.matchConditions[0].expression: Invalid value: \"request.usr != 'x'\": compilation failed",

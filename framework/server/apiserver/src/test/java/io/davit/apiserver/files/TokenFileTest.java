@@ -54,7 +54,7 @@ class TokenFileTest {
                 "secret,user | must have at least 3 columns (token, user name, user uid), found 2",
                 ",user,uid | has an empty token",
                 "Our secrets,, | has an empty user name",
-                "Token,User name,UID,Groups | has names of columns: remove it",
+                "Token,User name,UID,Groups | is a header row: remove it",
                 "\"secret,user,uid | has a double quote that is not closed",
                 "\"secret\"x,user,uid | has text after a closing double quote",
                 "sec\"ret,user,uid | has a double quote inside a column"
@@ -98,7 +98,7 @@ class TokenFileTest {
     void aTokenForTwoUsersIsRefused() {
         assertThatThrownBy(() -> read("same,alice,1\nsame,bob,2\n"))
                 .isInstanceOf(UnusableFileException.class)
-                .hasMessageContaining("an earlier line has");
+                .hasMessageContaining("repeats the token of an earlier line");
     }
 
     @Test

@@ -149,16 +149,16 @@ class ConfiguredUsersTest {
             value = {
                 "{\"issuer\": {\"url\": \"http://i\"}} | jwt[0].issuer.url: Invalid value: \"http://i\": URL scheme must be https",
                 "{\"issuer\": {\"url\": \"https://u:p@i\"}} | jwt[0].issuer.url: Invalid value: URL must not contain a username",
-                "{\"issuer\": {\"url\": \"https://kubernetes.default.svc\"}} | it is the issuer of this server's own tokens",
+                "{\"issuer\": {\"url\": \"https://kubernetes.default.svc\"}} | must differ from this server's service account issuer",
                 "{\"issuer\": {\"audience\": [\"x\"]}} | jwt[0].issuer.audience: Forbidden: unknown field; known fields are audience",
                 "{\"issuer\": {\"audiences\": []}} | at least one jwt[0].issuer.audiences is required",
                 "{\"issuer\": {\"audiences\": [\"a\", \"b\"]}} | audienceMatchPolicy must be MatchAny for multiple audiences",
                 "{\"issuer\": {\"audiences\": \"a\"}} | jwt[0].issuer.audiences: Invalid value: must be a list",
-                "{\"issuer\": {\"certificateAuthority\": \"/ca.pem\"}} | must be the text of certificates in PEM, not the name of a file",
+                "{\"issuer\": {\"certificateAuthority\": \"/ca.pem\"}} | must contain PEM certificates, not a file name",
                 "{\"claimMappings\": {}} | jwt[0].claimMappings.username: Required value: claim or expression is required",
                 "{\"claimMappings\": {\"username\": {\"claim\": \"sub\"}}} | prefix is required when claim is set",
                 "{\"claimMappings\": {\"username\": {\"expression\": \"claims.\"}}} | jwt[0].claimMappings.username.expression: Invalid value: \"claims.\": compilation failed",
-                "{\"claimMappings\": {\"username\": {\"expression\": \"claims.email\"}}} | claims.email_verified must be used",
+                "{\"claimMappings\": {\"username\": {\"expression\": \"claims.email\"}}} | claims.email_verified must also be used",
                 "{\"claimValidationRules\": [{\"expression\": \"'a'\"}]} | must evaluate to bool, not string",
                 "{\"claimValidationRules\": [{}]} | jwt[0].claimValidationRules[0]: Required value: claim or expression is required",
                 "{\"userValidationRules\": [{\"expression\": \"user.name == ''\"}]} | undefined field 'name'",
@@ -175,8 +175,8 @@ class ConfiguredUsersTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "'' | it holds no AuthenticationConfiguration",
-                "'a: [' | it is no YAML",
+                "'' | the file contains no AuthenticationConfiguration",
+                "'a: [' | invalid YAML",
                 "'kind: A' | apiVersion: Unsupported value",
                 "'apiVersion: apiserver.config.k8s.io/v1' | kind: Unsupported value",
             })

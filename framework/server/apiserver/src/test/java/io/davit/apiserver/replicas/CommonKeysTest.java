@@ -41,7 +41,7 @@ class CommonKeysTest {
             copy("third", "ca.crt", "ca.key", "front-proxy-ca.crt", "front-proxy-ca.key");
             assertThatThrownBy(() -> CommonKeys.require(registry, keyring("third"), CLOCK.instant()))
                     .isInstanceOf(StoreException.class)
-                    .hasMessageContaining("other keys for service accounts");
+                    .hasMessageContaining("different service account keys");
 
             copy("third", "sa.key", "sa.pub");
             assertThatCode(() -> CommonKeys.require(registry, keyring("third"), CLOCK.instant()))

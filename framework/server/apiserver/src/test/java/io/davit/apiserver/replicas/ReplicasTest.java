@@ -211,7 +211,7 @@ class ReplicasTest {
             assertThatThrownBy(() -> DavitServer.start(DavitServerOptions.of(store, other)))
                     .rootCause()
                     .isInstanceOf(StoreException.class)
-                    .hasMessageContaining("have another authority");
+                    .hasMessageContaining("use a different CA");
         }
     }
 

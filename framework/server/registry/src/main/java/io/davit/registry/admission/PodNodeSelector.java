@@ -112,7 +112,7 @@ public final class PodNodeSelector implements AdmissionPlugin {
         Map<String, String> labels = labels(own);
         if (labels == null) {
             throw attributes.forbidden("the annotation " + ANNOTATION + " of its namespace is " + Json.quote(own)
-                    + ": it must be like a=b,c=d");
+                    + ": it must have the form a=b,c=d");
         }
         return labels;
     }

@@ -112,6 +112,6 @@ public final class PodTolerationRestriction implements AdmissionPlugin {
         } catch (ApiException e) {
             // reported below
         }
-        throw attributes.forbidden("the annotation " + annotation + " of its namespace is no list in JSON");
+        throw attributes.forbidden("the annotation " + annotation + " of its namespace is not a JSON list");
     }
 }

@@ -8,6 +8,6 @@ public final class UnknownPluginException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
     UnknownPluginException(String name, List<String> known) {
-        super("there is no admission plugin \"" + name + "\", but " + String.join(", ", known));
+        super("there is no admission plugin \"" + name + "\"; the known plugins are " + String.join(", ", known));
     }
 }

@@ -92,9 +92,9 @@ public final class Bootstrap {
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted while making the first objects", e);
+            throw new IllegalStateException("interrupted while creating the bootstrap objects", e);
         } catch (ExecutionException e) {
-            throw new IllegalStateException("cannot make the first objects: " + e.getCause(), e.getCause());
+            throw new IllegalStateException("cannot create the bootstrap objects: " + e.getCause(), e.getCause());
         }
     }
 
@@ -230,7 +230,8 @@ public final class Bootstrap {
             Thread.sleep(PAUSE);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted while another server makes the first objects", e);
+            throw new IllegalStateException(
+                    "interrupted while waiting for another server to create the bootstrap objects", e);
         }
     }
 

@@ -51,7 +51,7 @@ final class Compression {
             } catch (LinkageError e) {
                 LOG.log(
                         Level.WARNING,
-                        "objects are kept uncompressed and take more memory: Zstandard cannot be loaded: {0}",
+                        "cannot load Zstandard, so cached objects are uncompressed and use more memory: {0}",
                         e.getMessage());
             }
             samples.clear();

@@ -289,7 +289,7 @@ public final class ObjectCache implements AutoCloseable {
                     .add(watches);
             LOG.log(
                     Level.WARNING,
-                    "ended watches whose clients do not read as fast as objects change; they can start again resource={0} watches={1}",
+                    "terminated watches whose clients fell behind; they can resume resource={0} watches={1}",
                     resource,
                     watches);
         }

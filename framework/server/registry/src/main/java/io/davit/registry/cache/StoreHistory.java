@@ -94,7 +94,7 @@ final class StoreHistory {
             }
         })) {
             if (!done.await(10, TimeUnit.SECONDS)) {
-                throw new StoreException("the store did not tell its history in time: try again");
+                throw new StoreException("timed out reading the store's history: try again");
             }
         } catch (CompactedException e) {
             throw tooOld(after, e.compacted() + 1);
@@ -114,7 +114,7 @@ final class StoreHistory {
                 .increment();
         LOG.log(
                 Level.WARNING,
-                "refused a watch: there is no memory for all that changed since; its client can list again resource={0}",
+                "rejected a watch: not enough memory to replay the changes since its resourceVersion; the client can relist resource={0}",
                 resource);
         return tooOld(after, oldest);
     }

@@ -105,7 +105,7 @@ final class ApiServices {
                     || e.reason() == Reason.CONFLICT) {
                 return false;
             }
-            LOG.log(Level.WARNING, "the APIService " + name + " cannot be kept: " + e.getMessage());
+            LOG.log(Level.WARNING, "failed to sync the APIService " + name + ": " + e.getMessage());
             return true;
         }
     }

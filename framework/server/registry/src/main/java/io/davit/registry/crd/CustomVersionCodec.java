@@ -76,7 +76,7 @@ final class CustomVersionCodec implements VersionCodec {
             case PROTOBUF ->
                 throw new ApiException(
                         Reason.UNSUPPORTED_MEDIA_TYPE,
-                        "custom resources have no protobuf form - accepted media types include: application/json,"
+                        "custom resources do not support protobuf - accepted media types include: application/json,"
                                 + " application/yaml");
         };
     }

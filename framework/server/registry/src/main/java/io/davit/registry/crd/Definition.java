@@ -163,7 +163,7 @@ final class Definition {
         Version stored = versions().stream()
                 .filter(Version::storage)
                 .findFirst()
-                .orElseThrow(() -> new IllegalStateException("a definition without a storage version"));
+                .orElseThrow(() -> new IllegalStateException("the CRD has no storage version"));
         ResourceDefinition resource = resource(stored, false);
         VersionConverter untouched = new VersionConverter(Map.of(), apiVersion(stored.name()), false, Conversion.NONE);
         return new ServedVersion(

@@ -155,7 +155,7 @@ public final class DefinitionController implements AutoCloseable {
         try {
             return advance(one, all);
         } catch (RuntimeException e) {
-            LOG.log(Level.WARNING, "a step in the life of " + name + " failed and will be made again", e);
+            LOG.log(Level.WARNING, "failed to sync the CRD " + name + ", will retry", e);
             return true;
         }
     }

@@ -141,7 +141,7 @@ final class WebhookConversion implements Conversion {
             String at =
                     "conversion webhook for " + kind(original) + " returned invalid object at index " + index + ": ";
             if (!(converted instanceof ObjectNode object)) {
-                throw failure(at + "it is no object");
+                throw failure(at + "not a JSON object");
             }
             String version = object.path("apiVersion").asString("");
             if (!version.equals(apiVersion)) {

@@ -82,9 +82,9 @@ public final class EventExpiry implements AutoCloseable {
         try {
             sweep();
         } catch (StoreException e) {
-            LOG.log(Level.WARNING, "could not delete old Events, will try again: " + e.getMessage());
+            LOG.log(Level.WARNING, "failed to delete expired Events, will retry: " + e.getMessage());
         } catch (RuntimeException e) {
-            LOG.log(Level.ERROR, "could not delete old Events, will try again", e);
+            LOG.log(Level.ERROR, "failed to delete expired Events, will retry", e);
         }
     }
 

@@ -5,13 +5,14 @@ import java.util.List;
 /** The audit metrics, named as in kube-apiserver. */
 public final class AuditMetrics {
 
-    public static final Counter EVENTS = new Counter("apiserver_audit_event_total", "Audit events that were made.");
+    public static final Counter EVENTS =
+            new Counter("apiserver_audit_event_total", "Number of audit events generated.");
 
     public static final Counter LEVELS =
-            new Counter("apiserver_audit_level_total", "Requests by the level of their audit.", "level");
+            new Counter("apiserver_audit_level_total", "Number of requests by audit level.", "level");
 
     public static final Counter ERRORS = new Counter(
-            "apiserver_audit_error_total", "Audit events that a backend could not write or send.", "plugin");
+            "apiserver_audit_error_total", "Number of audit events that a backend failed to write or send.", "plugin");
 
     public static final List<Metric<?>> ALL = List.of(EVENTS, LEVELS, ERRORS);
 

@@ -11,30 +11,36 @@ public final class FlowMetrics {
 
     public static final Counter REJECTED = new Counter(
             "apiserver_flowcontrol_rejected_requests_total",
-            "Requests that were refused because too many others were there.",
+            "Number of requests rejected by API Priority and Fairness.",
             LEVEL,
             SCHEMA,
             "reason");
 
-    public static final Counter DISPATCHED =
-            new Counter("apiserver_flowcontrol_dispatched_requests_total", "Requests that got a seat.", LEVEL, SCHEMA);
-
-    public static final Gauge WAITING =
-            new Gauge("apiserver_flowcontrol_current_inqueue_requests", "Requests that wait in queues.", LEVEL, SCHEMA);
-
-    public static final Gauge EXECUTING = new Gauge(
-            "apiserver_flowcontrol_current_executing_requests",
-            "Requests that have a seat; watches only while they start.",
+    public static final Counter DISPATCHED = new Counter(
+            "apiserver_flowcontrol_dispatched_requests_total",
+            "Number of requests dispatched for execution.",
             LEVEL,
             SCHEMA);
 
-    public static final Gauge EXECUTING_SEATS =
-            new Gauge("apiserver_flowcontrol_current_executing_seats", "Seats that are taken.", LEVEL, SCHEMA);
+    public static final Gauge WAITING = new Gauge(
+            "apiserver_flowcontrol_current_inqueue_requests", "Number of requests waiting in queues.", LEVEL, SCHEMA);
+
+    public static final Gauge EXECUTING = new Gauge(
+            "apiserver_flowcontrol_current_executing_requests",
+            "Number of requests executing. Watches count only during initialization.",
+            LEVEL,
+            SCHEMA);
+
+    public static final Gauge EXECUTING_SEATS = new Gauge(
+            "apiserver_flowcontrol_current_executing_seats",
+            "Number of seats occupied by executing requests.",
+            LEVEL,
+            SCHEMA);
 
     public static final Histogram WAITED = Histogram.ofSeconds(
             TIMES,
             "apiserver_flowcontrol_request_wait_duration_seconds",
-            "Time that requests have waited in queues.",
+            "Time that requests spent waiting in queues.",
             LEVEL,
             SCHEMA,
             "execute");
@@ -42,25 +48,27 @@ public final class FlowMetrics {
     public static final Histogram EXECUTED = Histogram.ofSeconds(
             TIMES,
             "apiserver_flowcontrol_request_execution_seconds",
-            "Time that requests have kept their seats.",
+            "Time that requests occupied their seats.",
             LEVEL,
             SCHEMA,
             "type");
 
     public static final Gauge NOMINAL_SEATS = new Gauge(
-            "apiserver_flowcontrol_nominal_limit_seats", "Seats that a priority level has by its shares.", LEVEL);
+            "apiserver_flowcontrol_nominal_limit_seats",
+            "Nominal concurrency limit of a priority level, in seats.",
+            LEVEL);
 
-    public static final Gauge LEAST_SEATS =
-            new Gauge("apiserver_flowcontrol_lower_limit_seats", "Seats that a priority level never lends.", LEVEL);
+    public static final Gauge LEAST_SEATS = new Gauge(
+            "apiserver_flowcontrol_lower_limit_seats", "Lower bound on a priority level's seats after lending.", LEVEL);
 
     public static final Gauge MOST_SEATS = new Gauge(
             "apiserver_flowcontrol_upper_limit_seats",
-            "Seats that a priority level may have with borrowed ones.",
+            "Upper bound on a priority level's seats after borrowing.",
             LEVEL);
 
     public static final Gauge SEATS = new Gauge(
             "apiserver_flowcontrol_current_limit_seats",
-            "Seats that a priority level has now, with what it borrows and without what it lends.",
+            "Current concurrency limit of a priority level, in seats, after borrowing and lending.",
             LEVEL);
 
     public static final List<Metric<?>> ALL = List.of(

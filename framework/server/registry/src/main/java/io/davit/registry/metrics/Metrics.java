@@ -40,73 +40,74 @@ public final class Metrics {
 
     public static final Counter REQUESTS = new Counter(
             "apiserver_request_total",
-            "Requests that were answered, by what they were about and the HTTP code.",
+            "Number of completed requests by verb, resource and HTTP status code.",
             ofRequests("dry_run", "code"));
 
     public static final Histogram REQUEST_DURATION = Histogram.ofSeconds(
             LATENCIES,
             "apiserver_request_duration_seconds",
-            "Time from a request to the end of its answer.",
+            "Request latency, until the response is complete.",
             ofRequests("dry_run"));
 
     public static final Histogram REQUEST_SLI_DURATION = Histogram.ofSeconds(
             SLI_LATENCIES,
             "apiserver_request_sli_duration_seconds",
-            "Time from a request to the end of its answer, without requests that last as long as the client wants.",
+            "Request latency, excluding long-running requests.",
             ofRequests());
 
     public static final Histogram RESPONSE_SIZES = Histogram.ofNumbers(
-            SIZES, "apiserver_response_sizes", "Bytes of answers to GET and LIST, before compression.", ofRequests());
+            SIZES,
+            "apiserver_response_sizes",
+            "Size of GET and LIST responses in bytes, before compression.",
+            ofRequests());
 
     public static final Gauge LONG_RUNNING_REQUESTS = new Gauge(
-            "apiserver_longrunning_requests",
-            "Requests that are open and last as long as the client wants, such as watches.",
-            ofRequests());
+            "apiserver_longrunning_requests", "Number of open long-running requests, such as watches.", ofRequests());
 
     public static final Gauge INFLIGHT_REQUESTS = new Gauge(
             "apiserver_current_inflight_requests",
-            "Requests that are being answered, without those that last as long as the client wants.",
+            "Number of in-flight requests, excluding long-running requests.",
             "request_kind");
 
     /** Requests that were rejected or terminated by a server limit. */
     public static final Counter TERMINATED_REQUESTS = new Counter(
             "apiserver_request_terminations_total",
-            "Requests that were refused or ended by a limit of the server.",
+            "Number of requests rejected or terminated by a server limit.",
             ofRequests("code"));
 
     /** Watches that were terminated because their clients fell behind. */
     public static final Counter TERMINATED_WATCHERS = new Counter(
             "apiserver_terminated_watchers_total",
-            "Watches that were ended because their clients did not keep up.",
+            "Number of watches terminated because their clients fell behind.",
             "group",
             "resource");
 
-    public static final Counter WATCH_EVENTS =
-            new Counter("apiserver_watch_events_total", "Events sent to watches.", "group", "version", "resource");
+    public static final Counter WATCH_EVENTS = new Counter(
+            "apiserver_watch_events_total", "Number of events sent to watch clients.", "group", "version", "resource");
 
     /** A gauge, because a counter would be exported with a {@code _total} suffix that upstream's name lacks. */
     public static final Gauge AUTHENTICATION_ATTEMPTS =
-            new Gauge("authentication_attempts", "Requests by whether their credentials were accepted.", "result");
+            new Gauge("authentication_attempts", "Number of authentication attempts by result.", "result");
 
-    public static final Counter AUTHORIZATION_ATTEMPTS = new Counter(
-            "authorization_attempts_total", "Requests by whether their users may do what they ask for.", "result");
+    public static final Counter AUTHORIZATION_ATTEMPTS =
+            new Counter("authorization_attempts_total", "Number of authorization attempts by result.", "result");
 
     public static final Histogram AUTHORIZATION_WEBHOOK_DURATION = Histogram.ofSeconds(
             WEBHOOK_LATENCIES,
             "apiserver_authorization_webhook_duration_seconds",
-            "Time that an authorization webhook takes to answer.",
+            "Latency of authorization webhook calls.",
             "name",
             "result");
 
     public static final Histogram CLIENT_CERTIFICATE_EXPIRATION = Histogram.ofNumbers(
             REMAINING_LIVES,
             "apiserver_client_certificate_expiration_seconds",
-            "Time that the certificates have left with which requests came.");
+            "Remaining lifetime of the client certificates that authenticate requests.");
 
     public static final Histogram ADMISSION_STEP_DURATION = Histogram.ofSeconds(
             ADMISSION_LATENCIES,
             "apiserver_admission_step_admission_duration_seconds",
-            "Time that all admission plugins take together.",
+            "Latency of an admission phase, across all plugins.",
             "operation",
             "rejected",
             "type");
@@ -114,7 +115,7 @@ public final class Metrics {
     public static final Histogram ADMISSION_PLUGIN_DURATION = Histogram.ofSeconds(
             ADMISSION_LATENCIES,
             "apiserver_admission_controller_admission_duration_seconds",
-            "Time that an admission plugin takes.",
+            "Latency of an admission plugin.",
             "name",
             "operation",
             "rejected",
@@ -123,7 +124,7 @@ public final class Metrics {
     public static final Histogram ADMISSION_WEBHOOK_DURATION = Histogram.ofSeconds(
             WEBHOOK_LATENCIES,
             "apiserver_admission_webhook_admission_duration_seconds",
-            "Time that an admission webhook takes to answer.",
+            "Latency of admission webhook calls.",
             "name",
             "operation",
             "rejected",
@@ -133,19 +134,19 @@ public final class Metrics {
     public static final Histogram STORE_DURATION = Histogram.ofSeconds(
             LATENCIES,
             "etcd_request_duration_seconds",
-            "Time that requests to the store take.",
+            "Latency of requests to the store.",
             "operation",
             "group",
             "resource");
 
     public static final Counter STORE_REQUESTS =
-            new Counter("etcd_requests_total", "Requests to the store.", "operation", "group", "resource");
+            new Counter("etcd_requests_total", "Number of requests to the store.", "operation", "group", "resource");
 
     public static final Counter STORE_ERRORS = new Counter(
-            "etcd_request_errors_total", "Requests that the store failed to serve.", "operation", "group", "resource");
+            "etcd_request_errors_total", "Number of failed requests to the store.", "operation", "group", "resource");
 
-    public static final Counter HEALTH_CHECKS =
-            new Counter("kubernetes_healthchecks_total", "Answers of health checks.", "name", "status", "type");
+    public static final Counter HEALTH_CHECKS = new Counter(
+            "kubernetes_healthchecks_total", "Number of health check results by status.", "name", "status", "type");
 
     /** All metrics that are exported at {@code /metrics}. */
     public static final List<Metric<?>> ALL = List.of(

@@ -84,7 +84,9 @@ public final class UnusedAllocations implements AutoCloseable {
         try {
             look();
         } catch (ApiException | StoreException e) {
-            LOG.log(Level.WARNING, "could not look for unused addresses and ports, will try again: " + e.getMessage());
+            LOG.log(
+                    Level.WARNING,
+                    "failed to check for leaked cluster IPs and node ports, will retry: " + e.getMessage());
         }
     }
 
@@ -102,11 +104,11 @@ public final class UnusedAllocations implements AutoCloseable {
             usedPorts.addAll(holdings.ports());
         }
         idleAddresses.find(takenAddresses, usedAddresses).forEach((address, revision) -> {
-            LOG.log(Level.INFO, "frees an address that no Service has any more address={0}", address);
+            LOG.log(Level.INFO, "releasing a leaked cluster IP address={0}", address);
             addresses.release(address, revision);
         });
         idlePorts.find(takenPorts, usedPorts).forEach((port, revision) -> {
-            LOG.log(Level.INFO, "frees a node port that no Service has any more port={0}", port.toString());
+            LOG.log(Level.INFO, "releasing a leaked node port port={0}", port.toString());
             ports.release(port, revision);
         });
     }

@@ -142,10 +142,7 @@ public final class TypeChecks implements AutoCloseable {
     }
 
     private static void failed(CachedObject state, RuntimeException failure) {
-        LOG.log(
-                Level.WARNING,
-                "checking the types of policy " + state.name() + " failed and will be tried again",
-                failure);
+        LOG.log(Level.WARNING, "failed to type-check the policy " + state.name() + ", will retry", failure);
     }
 
     private static boolean isChecked(CachedObject state) {

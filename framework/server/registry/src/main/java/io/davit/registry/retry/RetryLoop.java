@@ -53,7 +53,7 @@ public final class RetryLoop implements AutoCloseable {
             try {
                 thread.execute(this::run);
             } catch (RejectedExecutionException e) {
-                LOG.log(Level.DEBUG, "no more steps: closed");
+                LOG.log(Level.DEBUG, "the retry loop is closed");
             }
         }
     }
@@ -63,7 +63,7 @@ public final class RetryLoop implements AutoCloseable {
         try {
             retry = thread.schedule(this::wake, wait.toMillis(), TimeUnit.MILLISECONDS);
         } catch (RejectedExecutionException e) {
-            LOG.log(Level.DEBUG, "no more steps: closed");
+            LOG.log(Level.DEBUG, "the retry loop is closed");
         }
     }
 
@@ -94,15 +94,12 @@ public final class RetryLoop implements AutoCloseable {
             if (!thread.isShutdown()) {
                 LOG.log(
                         Level.WARNING,
-                        "a step of " + Thread.currentThread().getName() + " will be made again: " + e.getMessage());
+                        Thread.currentThread().getName() + " failed to sync, will retry: " + e.getMessage());
             }
             return true;
         } catch (RuntimeException | Error e) {
             if (!thread.isShutdown()) {
-                LOG.log(
-                        Level.ERROR,
-                        "a step of " + Thread.currentThread().getName() + " failed and will be made again",
-                        e);
+                LOG.log(Level.ERROR, Thread.currentThread().getName() + " failed to sync, will retry", e);
             }
             return true;
         }

@@ -125,8 +125,9 @@ public final class Scales {
                             ManagedFields.apply(scale, body.object(), EMPTY.deepCopy(), VERSION, applier, force, now);
                     body.report(options);
                     if (target.served().definition().custom() && changes(scale, merged)) {
-                        throw ApiException.badRequest("the scale of a custom resource cannot be changed by an apply:"
-                                + " update or patch it, or apply the resource itself");
+                        throw ApiException.badRequest(
+                                "the scale of a custom resource does not support server-side apply:"
+                                        + " update or patch it, or apply the resource itself");
                     }
                     ObjectNode applied = codec().decode(merged).object();
                     Changes.checkName(target, applied);

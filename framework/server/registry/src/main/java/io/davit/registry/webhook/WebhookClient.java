@@ -8,7 +8,7 @@ public interface WebhookClient {
 
     /** A client that cannot reach any webhook. */
     WebhookClient NONE = (endpoint, review, timeout) -> {
-        throw new WebhookFailure("webhooks cannot be called from here");
+        throw new WebhookFailure("this registry has no webhook client");
     };
 
     /**

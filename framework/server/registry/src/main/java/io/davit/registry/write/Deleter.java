@@ -64,7 +64,7 @@ public final class Deleter {
             case Outcome.Committed done -> new Deleted(target.name(), "", null, true);
             case Outcome.Stale stale ->
                 throw ApiException.conflict(
-                        target.groupResource(), target.name(), "it has just been written; try again");
+                        target.groupResource(), target.name(), "the object was modified concurrently; try again");
         };
     }
 
@@ -91,7 +91,9 @@ public final class Deleter {
             }
         }
         throw ApiException.conflict(
-                target.groupResource(), target.name(), "it changes faster than it can be deleted; try again");
+                target.groupResource(),
+                target.name(),
+                "the object is being modified too frequently to delete it; try again");
     }
 
     private static DeletionRules rules(Target target) {

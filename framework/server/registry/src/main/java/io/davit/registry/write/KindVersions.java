@@ -32,7 +32,7 @@ record KindVersions(Target target, Catalog catalog) implements Versions {
         ServedVersion source = served(from);
         ServedVersion destination = served(to);
         if (source == null || destination == null) {
-            throw ApiException.badRequest("no version to convert from or to: " + from + ", " + to);
+            throw ApiException.badRequest("cannot convert between unknown versions: " + from + ", " + to);
         }
         return source.codec().convert(object.deepCopy(), destination.codec());
     }

@@ -38,7 +38,7 @@ final class SizeLimits {
         if (stored.length > most) {
             throw new ApiException(
                     Reason.REQUEST_ENTITY_TOO_LARGE,
-                    "Request entity too large: the object takes " + stored.length
+                    "Request entity too large: the object is " + stored.length
                             + " bytes with its defaults and managed fields, limit is " + most);
         }
         if (stored.length > MOST_ON_ETCD) {
@@ -46,7 +46,7 @@ final class SizeLimits {
                 throw new ApiException(Reason.UNKNOWN, "etcdserver: request is too large");
             }
             options.warn()
-                    .accept("the object takes " + stored.length + " bytes: clusters on etcd refuse more than "
+                    .accept("the object is " + stored.length + " bytes: etcd-backed clusters reject more than "
                             + MOST_ON_ETCD);
         }
     }

@@ -30,7 +30,7 @@ class SizeLimitsTest {
         assertThat(registry.warnings())
                 .singleElement()
                 .asString()
-                .matches("the object takes \\d+ bytes: clusters on etcd refuse more than 1572864");
+                .matches("the object is \\d+ bytes: etcd-backed clusters reject more than 1572864");
     }
 
     @Test

@@ -8,8 +8,8 @@ import tools.jackson.databind.node.ObjectNode;
 public interface ImagePolicy {
 
     /** Denies all images, for use when no backend is configured. */
-    ImagePolicy MISSING = (spec, patience) ->
-            new Verdict("ImagePolicyWebhook has no settings: it does not know whom to ask", Map.of());
+    ImagePolicy MISSING =
+            (spec, patience) -> new Verdict("ImagePolicyWebhook is enabled but has no backend configured", Map.of());
 
     /**
      * The decision.

@@ -123,7 +123,8 @@ record Review(AdmissionWebhook webhook, JsonNode response) {
         } catch (IllegalArgumentException | ApiException notJson) {
             // reported below
         }
-        throw new WebhookFailure("received invalid webhook response: response.patch is no JSON patch in base64");
+        throw new WebhookFailure(
+                "received invalid webhook response: response.patch is not a base64-encoded JSON patch");
     }
 
     /** Returns the error for a request that the webhook denied. */
