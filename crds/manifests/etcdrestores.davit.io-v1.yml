@@ -103,7 +103,7 @@ spec:
                 description: The name of the EtcdSnapshotSchedule to restore from. The object does not have to exist.
                 type: string
               snapshot:
-                description: The name of the EtcdSnapshot to restore. Defaults to the latest verified snapshot of the schedule.
+                description: The name of the EtcdSnapshot to restore. Defaults to the latest verified snapshot of the schedule. Required if several clusters have snapshots of the schedule and this cluster has none.
                 type: string
               toRevision:
                 description: Restores up to this etcd revision and omits later changes. Mutually exclusive with toTime.

@@ -95,7 +95,7 @@ spec:
                   type: string
                 type: array
               run:
-                description: The name of the BackupRun to restore. Defaults to the latest verified run.
+                description: The name of the BackupRun to restore. Defaults to the latest verified run. Required if several clusters have runs of the Backup and this cluster has none.
                 type: string
               selector:
                 description: A label selector that restricts the objects to restore.

@@ -92,13 +92,13 @@ spec:
                 description: Extends retention to snapshots that other clusters wrote to the location. By default, those snapshots are never deleted.
                 properties:
                   by:
-                    description: The cluster that takes over, identified by the UID of its kube-system namespace. The takeover has no effect in any other cluster.
+                    description: The ID of the cluster that takes over, as shown in the ForeignRuns condition. The takeover has no effect in any other cluster.
                     type: string
                     x-kubernetes-validations:
                     - message: must not be blank
                       rule: 'self.matches(''\\S'')'
                   from:
-                    description: The clusters whose backups are taken over, identified by the UIDs of their kube-system namespaces. Use unknown for backups that record no cluster.
+                    description: The IDs of the clusters whose backups are taken over, as shown in the ForeignRuns condition. Use unknown for backups that record no cluster.
                     items:
                       pattern: '\S'
                       type: string

@@ -36,7 +36,8 @@ public class Restore extends CustomResource<Restore.Spec, Restore.Status> implem
                     + " another namespace. The Backup object does not have to exist.")
             String backup,
 
-            @JsonPropertyDescription("The name of the BackupRun to restore. Defaults to the latest verified run.")
+            @JsonPropertyDescription("The name of the BackupRun to restore. Defaults to the latest verified run."
+                    + " Required if several clusters have runs of the Backup and this cluster has none.")
             @Nullable
             String run,
 

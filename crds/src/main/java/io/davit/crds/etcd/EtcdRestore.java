@@ -47,8 +47,9 @@ public class EtcdRestore extends CustomResource<EtcdRestore.Spec, EtcdRestore.St
             @Nullable
             String schedule,
 
-            @JsonPropertyDescription("The name of the EtcdSnapshot to restore. Defaults to the latest verified"
-                    + " snapshot of the schedule.")
+            @JsonPropertyDescription(
+                    "The name of the EtcdSnapshot to restore. Defaults to the latest verified"
+                            + " snapshot of the schedule. Required if several clusters have snapshots of the schedule and this cluster has none.")
             @Nullable
             String snapshot,
 

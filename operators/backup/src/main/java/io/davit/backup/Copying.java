@@ -141,9 +141,8 @@ final class Copying {
             if (!git.has(backup)) {
                 try (Repository repository = locations.open(backup)) {
                     return repository
-                            .run(id(run))
-                            .filter(copy -> RunFacts.isOf(copy, run)
-                                    && copy.verification().isPresent())
+                            .run(id(run), copy -> RunFacts.isOf(copy, run))
+                            .filter(copy -> copy.verification().isPresent())
                             .map(RunStatus::of)
                             .orElseGet(run::getStatus);
                 }
@@ -208,8 +207,9 @@ final class Copying {
             return RunStatus.of(write(run, backup, files.get(), progress));
         }
         try (Repository repository = locations.open(backup)) {
-            Run copy = repository.run(id).orElseGet(() -> capture(repository, run, backup, id, progress));
-            refuseAnother(copy, run);
+            Run copy = repository
+                    .run(id, each -> RunFacts.isOf(each, run))
+                    .orElseGet(() -> capture(repository, run, backup, id, progress));
             settleSnapshots(backup, id, Optional.of(copy));
             if (copy.verification().isEmpty()) {
                 progress.accept(RunStatus.of("restores the copy for a test", copy));
@@ -228,7 +228,14 @@ final class Copying {
             if (e.reason() != Reason.Exists) {
                 throw e;
             }
-            return repository.run(id).orElseThrow(() -> e); // another operator committed it first
+            // Another replica may have committed it first.
+            return repository
+                    .run(id, each -> RunFacts.isOf(each, run))
+                    .orElseThrow(() -> new RepositoryException(
+                            Reason.Exists,
+                            "the location already has a backup %s from an earlier BackupRun with this name; use another name"
+                                    .formatted(id),
+                            e));
         }
     }
 
@@ -236,7 +243,7 @@ final class Copying {
         Instant started = clock.instant();
         try (writer) {
             progress.accept(RunStatus.of("copies", started, writer));
-            settleSnapshots(backup, writer.id(), Optional.empty()); // earlier attempts can no longer commit the run
+            settleSnapshots(backup, id(run), Optional.empty()); // earlier attempts can no longer commit the run
             Captured captured =
                     copier.capture(backup, writer, doing -> progress.accept(RunStatus.of(doing, started, writer)));
             Missing.of(captured.facts())
@@ -261,16 +268,6 @@ final class Copying {
         List<Backup.Source> sources = backup.getSpec().sources();
         if (sources != null && sources.stream().anyMatch(source -> source.volume() != null)) {
             UnsettledSnapshots.settle(api, id, copy);
-        }
-    }
-
-    /** Rejects a stored backup that belongs to a deleted BackupRun of the same name. */
-    private static void refuseAnother(Run copy, BackupRun run) {
-        if (!RunFacts.isOf(copy, run)) {
-            throw new RepositoryException(
-                    Reason.Exists,
-                    "the location has a copy %s of an earlier BackupRun of this name; take another name"
-                            .formatted(copy.id()));
         }
     }
 

@@ -83,17 +83,16 @@ final class Housekeeping {
             OldRunsWithoutCopy.of(runs, now).forEach(api::delete);
             return Ownership.Notice.NONE;
         }
+        List<Run> stored = repository.runs(namespace + "/" + name);
         Ownership ownership = Ownership.of(
-                repository.runs(namespace + "/" + name),
-                locations.cluster(),
+                stored,
+                repository.cluster(stored).orElseThrow(),
                 backup.getSpec().takeover(),
                 copy -> runs.stream().anyMatch(run -> RunFacts.isOf(copy, run)));
         List<Run> expired =
                 Retention.of(backup.getSpec(), Schedules.zone(backup)).expired(ownership.own(), now);
         for (Run copy : withoutRestored(expired)) {
-            runs.stream()
-                    .filter(run -> run.getMetadata().getName().equals(copy.id().name()) && RunFacts.isOf(copy, run))
-                    .forEach(api::delete);
+            runs.stream().filter(run -> RunFacts.isOf(copy, run)).forEach(api::delete);
             Capture.release(api, copy);
             repository.delete(copy.id());
             LOG.info("Deleted the copy {}, which Backup {}/{} no longer keeps", copy.id(), namespace, name);
@@ -112,7 +111,7 @@ final class Housekeeping {
                 .collect(Collectors.toSet());
         UnsettledSnapshots.runs(api, series, now.minus(DAY)).stream()
                 .filter(run -> !going.contains(run.name()))
-                .forEach(run -> UnsettledSnapshots.settle(api, run, repository.run(run)));
+                .forEach(run -> UnsettledSnapshots.settle(api, run, repository.run(repository.resolve(run))));
     }
 
     /** Filters out the backups that a Restore in any namespace is still reading. */
@@ -125,6 +124,9 @@ final class Housekeeping {
                 .map(Restoring::chosen)
                 .flatMap(Optional::stream)
                 .collect(Collectors.toSet());
-        return copies.stream().filter(copy -> !restored.contains(copy.id())).toList();
+        return copies.stream()
+                .filter(copy -> !restored.contains(copy.id())
+                        && !restored.contains(copy.id().unqualified()))
+                .toList();
     }
 }

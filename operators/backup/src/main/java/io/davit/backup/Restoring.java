@@ -14,6 +14,7 @@ import io.davit.repository.run.RunId;
 import io.davit.repository.run.RunReader;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -141,12 +142,19 @@ final class Restoring {
 
     private Restore.Status restoreNow(Restore restore, Consumer<Restore.Status> listener) {
         Restore.Status before = restore.getStatus();
-        Consumer<Restore.Status> progress = status -> listener.accept(keeping(before, status));
         try (Repository repository = locations.open(restore)) {
-            RunId id = chosen(restore).orElseGet(() -> newest(repository, series(restore)));
-            progress.accept(new Restore.Status("reads the copy", id.name(), null, null, null, null, null, null));
+            List<String> warnings = new ArrayList<>();
+            RunId id = chosen(restore)
+                    .map(run -> before != null && before.run() != null ? run : repository.resolve(run))
+                    .orElseGet(() -> newest(repository, series(restore), warnings::add));
+            Restore.Status started = keeping(
+                    before,
+                    new Restore.Status("reads the copy", id.name(), null, null, null, null, null, null)
+                            .withWarnings(warnings));
+            listener.accept(started);
             try (RunReader reader = repository.read(id)) {
-                return keeping(before, copier.restore(restore, reader, progress));
+                return keeping(
+                        started, copier.restore(restore, reader, status -> listener.accept(keeping(started, status))));
             }
         }
     }
@@ -164,9 +172,9 @@ final class Restoring {
         return backup.contains("/") ? backup : restore.getMetadata().getNamespace() + "/" + backup;
     }
 
-    private static RunId newest(Repository repository, String series) {
+    private static RunId newest(Repository repository, String series, Consumer<String> warnings) {
         return repository
-                .newestVerified(series)
+                .newestVerified(series, warnings)
                 .orElseThrow(() -> new RepositoryException(
                         Reason.Missing,
                         "the location has no verified copy of Backup %s; spec.run can name another one"

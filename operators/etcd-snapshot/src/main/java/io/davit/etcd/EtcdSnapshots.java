@@ -1,6 +1,7 @@
 package io.davit.etcd;
 
 import io.davit.copies.Restarts;
+import io.davit.copies.location.ClusterIdentity;
 import io.davit.crds.etcd.EtcdSnapshot;
 import io.davit.operator.External;
 import io.davit.operator.Operator;
@@ -17,7 +18,14 @@ import java.util.Optional;
         resources = "secrets",
         verbs = {"get", "create"})
 @RbacRule(apiGroups = "davit.io", resources = "backuplocations", verbs = "get")
-@RbacRule(resources = "namespaces", resourceNames = "kube-system", verbs = "get", allNamespaces = true)
+@RbacRule(resources = "namespaces", resourceNames = "kube-system", verbs = "list", allNamespaces = true)
+@RbacRule(
+        apiGroups = "coordination.k8s.io",
+        resources = "leases",
+        resourceNames = ClusterIdentity.LEASE,
+        verbs = {"get", "update"},
+        allNamespaces = true)
+@RbacRule(apiGroups = "coordination.k8s.io", resources = "leases", verbs = "create", allNamespaces = true)
 public final class EtcdSnapshots {
 
     private final Taking taking;

@@ -58,9 +58,10 @@ final class Expiry {
             Set<String> objects = api.list(SNAPSHOTS, Set.of(namespace))
                     .map(snapshot -> snapshot.getMetadata().getUid())
                     .collect(Collectors.toSet());
+            List<Run> stored = repository.runs(series);
             Ownership ownership = Ownership.of(
-                    repository.runs(series),
-                    locations.cluster(),
+                    stored,
+                    repository.cluster(stored).orElseThrow(),
                     schedule.getSpec().takeover(),
                     copy -> objects.contains(SnapshotFacts.of(copy).objectUid()));
             List<Run> copies = ownership.own();
@@ -73,7 +74,7 @@ final class Expiry {
                                 .objectUid()
                                 .equals(snapshot.getMetadata().getUid()))
                         .forEach(api::delete);
-                repository.delete(copy.id());
+                SnapshotCopies.delete(repository, copy);
                 LOG.info("Deleted the copy {}, which its schedule no longer keeps", copy.id());
             }
             if (!expired.isEmpty()) {

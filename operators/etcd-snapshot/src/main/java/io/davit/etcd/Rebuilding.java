@@ -12,6 +12,7 @@ import io.davit.etcd.datadir.InitialCluster;
 import io.davit.etcd.datadir.RestoredMember;
 import io.davit.etcd.member.EtcdException;
 import io.davit.repository.Repository;
+import io.davit.repository.run.RunId;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -127,14 +128,17 @@ final class Rebuilding {
     private RecoveryPoint point(Repository repository, EtcdRestore restore) throws IOException, InterruptedException {
         EtcdRestore.Spec spec = restore.getSpec();
         EtcdRestore.Status before = restore.getStatus();
-        RecoveryTarget target = new RecoveryTarget(
-                before != null && before.snapshot() != null ? before.snapshot() : spec.snapshot(),
-                before != null && before.revision() != null ? before.revision() : spec.toRevision(),
-                spec.toTime());
         String namespace = restore.getMetadata().getNamespace();
         String series = spec.schedule() == null
                 ? Series.alone(namespace, Objects.requireNonNull(spec.snapshot()))
                 : Series.ofSchedule(namespace, spec.schedule());
+        String named = spec.snapshot() == null
+                ? null
+                : repository.resolve(new RunId(series, spec.snapshot())).name();
+        RecoveryTarget target = new RecoveryTarget(
+                before != null && before.snapshot() != null ? before.snapshot() : named,
+                before != null && before.revision() != null ? before.revision() : spec.toRevision(),
+                spec.toTime());
         turn.acquire();
         try {
             return new RecoveryPoints(repository, series).find(target, clock.instant());

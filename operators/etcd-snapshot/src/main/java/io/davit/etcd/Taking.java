@@ -1,5 +1,6 @@
 package io.davit.etcd;
 
+import io.davit.repository.error.RepositoryException.Reason;
 import io.davit.copies.Restarts;
 import io.davit.copies.Tries;
 import io.davit.copies.Trouble;
@@ -18,8 +19,6 @@ import io.davit.etcd.member.Member;
 import io.davit.operator.Stalled;
 import io.davit.operator.Waiting;
 import io.davit.repository.Repository;
-import io.davit.repository.error.RepositoryException;
-import io.davit.repository.error.RepositoryException.Reason;
 import io.davit.repository.run.Run;
 import io.davit.repository.run.RunId;
 import io.davit.repository.run.Verification;
@@ -262,8 +261,17 @@ final class Taking {
             EtcdSnapshot snapshot, Repository repository, SnapshotCopies copies, Consumer<EtcdSnapshot.Status> progress)
             throws IOException {
         RunId id = id(snapshot);
-        Optional<Run> found = repository.run(id);
+        Optional<Run> found = repository.run(
+                id,
+                run -> SnapshotFacts.of(run)
+                        .objectUid()
+                        .equals(snapshot.getMetadata().getUid()));
         if (found.isEmpty() && SnapshotStatus.hasEnded(snapshot)) {
+            // The object may have been recreated with its status, and a new UID.
+            if (repository.run(repository.resolve(id)).isPresent()) {
+                throw new RepositoryException(
+                        Reason.Exists, "snapshot %s belongs to another EtcdSnapshot with this name".formatted(id));
+            }
             throw new CopyDeletedException("the copy %s was deleted".formatted(id));
         }
         EtcdConnection etcd = snapshot.getSpec().etcd();
@@ -279,14 +287,6 @@ final class Taking {
                         snapshot.getMetadata().getUid(),
                         doing -> progress.accept(SnapshotStatus.of(doing)));
             }
-        }
-        if (!SnapshotFacts.of(found.get())
-                .objectUid()
-                .equals(snapshot.getMetadata().getUid())) {
-            throw new RepositoryException(
-                    Reason.Exists,
-                    "the location has a copy %s of an earlier EtcdSnapshot of this name; take another name"
-                            .formatted(id));
         }
         return found.get();
     }

@@ -91,7 +91,7 @@ public record Trouble(String reason, String message, boolean passes) {
     private static boolean passes(RepositoryException.Reason reason) {
         return switch (reason) {
             case NoSpace, Unavailable, Abandoned -> true;
-            case WrongKey, Damaged, Missing, Exists, Denied -> false;
+            case WrongKey, Damaged, Missing, Exists, Ambiguous, Denied -> false;
         };
     }
 }

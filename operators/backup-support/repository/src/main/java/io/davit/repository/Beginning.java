@@ -18,6 +18,7 @@ import io.davit.repository.run.Catalog;
 import io.davit.repository.run.Inspection;
 import io.davit.repository.run.Manifest;
 import io.davit.repository.run.Mark;
+import io.davit.repository.run.Origin;
 import io.davit.repository.run.Run;
 import io.davit.repository.run.RunId;
 import io.davit.repository.run.RunWriter;
@@ -33,6 +34,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
+import org.jspecify.annotations.Nullable;
 
 /** Begins a run: finds out what is known already, in the order that {@code Collection} relies on. */
 final class Beginning {
@@ -57,34 +59,74 @@ final class Beginning {
         this.clock = clock;
     }
 
-    RunWriter begin(RunId id, Optional<String> cluster) {
+    RunWriter begin(RunId id, Optional<Origin> origin) {
+        Optional<RunId> qualified = origin.map(each -> id.qualified(each.cluster()));
+        qualified.ifPresent(each -> fence(each, null, origin));
+        return tryToBegin(id, origin)
+                .or(() -> qualified.flatMap(each -> tryToBegin(each, origin)))
+                .orElseThrow(() -> exists(id));
+    }
+
+    /** Returns empty if another cluster has written, or is writing, a run with this ID. */
+    private Optional<RunWriter> tryToBegin(RunId id, Optional<Origin> origin) {
         long writer = ThreadLocalRandom.current().nextLong();
         Slot slot = names.of(id, writer);
-        Mark mark = Mark.leave(place, slot, clock);
+        Mark mark = Mark.leave(place, slot, pseudonym(origin), clock);
         try {
-            endOthers(id, slot);
+            if (!fence(id, slot, origin)) {
+                Mark.remove(place, slot);
+                return Optional.empty();
+            }
             KnownChunks known = new KnownChunks();
             Map<PackId, PackUsage> packs = find(id, known);
             Packer packer = new Packer(place, secrets, writer, known, packs);
-            return new Writer(place, documents, clock, id, cluster, slot, mark, new Cutter(secrets), packer);
+            return Optional.of(
+                    new Writer(place, documents, clock, id, origin, slot, mark, new Cutter(secrets), packer));
         } catch (RuntimeException e) {
             Mark.remove(place, slot);
             throw e;
         }
     }
 
-    /** Whoever began the same run earlier, and may only be slow, can't complete it any more. So there is one at most. */
-    private void endOthers(RunId id, Slot own) {
+    private String pseudonym(Optional<Origin> origin) {
+        return origin.map(each -> secrets.pseudonym("cluster " + each.cluster(), Long.BYTES))
+                .orElse("");
+    }
+
+    /**
+     * Prevents this cluster's earlier writers of the run, which may only be slow, from committing it.
+     *
+     * @return false if another cluster uses the ID
+     */
+    private boolean fence(RunId id, @Nullable Slot own, Optional<Origin> origin) {
+        boolean free = true;
         for (Stored mark : place.list(Slot.MARKS + names.of(id))) {
             Slot other = Slot.of(mark.name());
-            if (!other.equals(own) && place.create(other.manifest(), Slot.GIVEN_UP)) {
+            if (other.equals(own)) {
+                continue;
+            }
+            if (Mark.isOfAnotherCluster(place, other, pseudonym(origin))) {
+                free = false;
+            } else if (place.create(other.manifest(), Slot.GIVEN_UP)) {
                 Mark.remove(place, other);
             }
         }
-        if (!catalog.slots(names.of(id)).isEmpty()) {
-            throw new RepositoryException(
-                    Reason.Exists, "there is a run " + id + " already; choose another name, or delete it");
+        if (catalog.slots(names.of(id)).isEmpty()) {
+            return free;
         }
+        boolean foreign = origin.isPresent()
+                && catalog.list(names.of(id)).readable().stream()
+                        .flatMap(run -> run.cluster().stream())
+                        .anyMatch(cluster -> !cluster.equals(origin.get().cluster()));
+        if (!foreign) {
+            throw exists(id);
+        }
+        return false;
+    }
+
+    private static RepositoryException exists(RunId id) {
+        return new RepositoryException(
+                Reason.Exists, "run " + id + " already exists in the location; choose another name");
     }
 
     /** Takes the newest run of each series of the owner. Those of others would tell what others have. */

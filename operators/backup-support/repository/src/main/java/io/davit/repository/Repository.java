@@ -13,8 +13,10 @@ import io.davit.repository.gc.Collection;
 import io.davit.repository.index.Contents;
 import io.davit.repository.pack.Blocks;
 import io.davit.repository.run.Catalog;
+import io.davit.repository.run.ClusterChoice;
 import io.davit.repository.run.Inspection;
 import io.davit.repository.run.Manifest;
+import io.davit.repository.run.Origin;
 import io.davit.repository.run.Reader;
 import io.davit.repository.run.Run;
 import io.davit.repository.run.RunId;
@@ -28,7 +30,9 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * Backups in one place. Any number of processes may write, read and delete runs there at once.
@@ -46,9 +50,9 @@ public final class Repository implements AutoCloseable {
     private final Documents documents;
     private final Catalog catalog;
     private final SlotNames names;
-    private final Supplier<Optional<String>> cluster;
+    private final Optional<Function<List<Run>, Origin>> identity;
 
-    private Repository(Repository other, Supplier<Optional<String>> cluster) {
+    private Repository(Repository other, Function<List<Run>, Origin> identity) {
         this.place = other.place;
         this.clock = other.clock;
         this.keys = other.keys;
@@ -56,11 +60,11 @@ public final class Repository implements AutoCloseable {
         this.documents = other.documents;
         this.catalog = other.catalog;
         this.names = other.names;
-        this.cluster = cluster;
+        this.identity = Optional.of(identity);
     }
 
     private Repository(Place place, Key key, InstantSource clock) {
-        this.cluster = Optional::empty;
+        this.identity = Optional.empty();
         this.place = place;
         this.clock = clock;
         this.keys = new KeyFiles(place);
@@ -91,10 +95,15 @@ public final class Repository implements AutoCloseable {
     /**
      * The same repository as one cluster uses it: new runs record that {@linkplain Run#cluster cluster}.
      *
-     * @param uid is called only when it is needed
+     * @param identity identifies the cluster, given the existing runs of a series; called only when needed
      */
-    public Repository usedBy(Supplier<String> uid) {
-        return new Repository(this, () -> Optional.of(uid.get()));
+    public Repository usedBy(Function<List<Run>, Origin> identity) {
+        return new Repository(this, identity);
+    }
+
+    /** Returns the ID of the cluster that {@linkplain #usedBy uses} the repository, given the runs of a series. */
+    public Optional<String> cluster(List<Run> runs) {
+        return identity.map(each -> each.apply(runs).cluster());
     }
 
     /** Whether every change is rejected. */
@@ -105,10 +114,13 @@ public final class Repository implements AutoCloseable {
     /**
      * Begins a run. Whoever began the same one earlier and did not complete it can't do so any more.
      *
+     * <p>If another cluster uses the ID, the writer gets a {@linkplain RunId#qualified qualified} one.
+     *
      * @throws RepositoryException with {@link Reason#Exists} if the run is there
      */
     public RunWriter begin(RunId id) {
-        return new Beginning(place, secrets, documents, catalog, names, clock).begin(id, cluster.get());
+        return new Beginning(place, secrets, documents, catalog, names, clock)
+                .begin(id, identity.map(each -> each.apply(runs(id.series()))));
     }
 
     /** The complete runs of all series, newest first, without those that are damaged: see {@link #problems}. */
@@ -123,8 +135,9 @@ public final class Repository implements AutoCloseable {
 
     /** The complete runs of a series, newest first, without those that record another cluster than the one that {@linkplain #usedBy uses} it. */
     public List<Run> localRuns(String series) {
-        Optional<String> own = cluster.get();
-        return runs(series).stream()
+        List<Run> runs = runs(series);
+        Optional<String> own = cluster(runs);
+        return runs.stream()
                 .filter(run -> own.isEmpty()
                         || run.cluster().isEmpty()
                         || run.cluster().equals(own))
@@ -132,17 +145,17 @@ public final class Repository implements AutoCloseable {
     }
 
     /**
-     * The run that a restore uses by default: the newest verified one. A cluster that has verified runs of its own gets none of another cluster.
+     * Returns the run that a restore uses by default: the newest verified run of the {@linkplain ClusterChoice chosen cluster}.
      *
-     * @throws RepositoryException if a run that may be newer is damaged or lost
+     * @param warnings receives a warning if a newer run is skipped
+     * @throws RepositoryException if the cluster is ambiguous, or a run that may be newer is corrupt or lost
      */
-    public Optional<Run> newestVerified(String series) {
-        List<Run> verified = runs(series).stream().filter(Run::isVerified).toList();
-        Optional<String> own = cluster.get();
-        Optional<Run> newest = verified.stream()
-                .filter(run -> own.isPresent() && run.cluster().equals(own))
-                .findFirst()
-                .or(() -> verified.stream().findFirst());
+    public Optional<Run> newestVerified(String series, Consumer<String> warnings) {
+        List<Run> all = runsWithUntested(series);
+        ClusterChoice choice = ClusterChoice.of(all, cluster(all));
+        List<Run> runs =
+                all.stream().filter(run -> choice.includes(run.cluster())).toList();
+        Optional<Run> newest = runs.stream().filter(Run::isVerified).findFirst();
         catalog.damageAfter(names.ofSeries(series), newest.map(Run::started).orElse(Instant.MIN))
                 .ifPresent(damage -> {
                     String alternative = newest.map(
@@ -154,7 +167,51 @@ public final class Repository implements AutoCloseable {
                                     .formatted(series, damage.getMessage(), alternative),
                             damage);
                 });
+        newest.ifPresent(run ->
+                runs.stream().takeWhile(newer -> !newer.equals(run)).forEach(newer -> skip(newer, run, warnings)));
         return newest;
+    }
+
+    /** Runs that record no cluster have a single verification file, so its loss looks like a run that was never verified. */
+    private void skip(Run newer, Run chosen, Consumer<String> warnings) {
+        String name = newer.id().name();
+        if (newer.verification().isEmpty() && newer.cluster().isEmpty()) {
+            throw new RepositoryException(
+                    Reason.Missing,
+                    ("the newer run %s was never verified, or its verification file %s/%s* is missing."
+                                    + " Specify the run to restore: %s, or the older verified %s")
+                            .formatted(
+                                    name,
+                                    place,
+                                    slot(newer.id()).verifications(),
+                                    name,
+                                    chosen.id().name()));
+        }
+        warnings.accept("using run %s, because the newer %s %s"
+                .formatted(
+                        chosen.id().name(),
+                        name,
+                        newer.verification().isEmpty() ? "is not verified" : "failed verification"));
+    }
+
+    /** Returns the matching run with this ID, or with a {@linkplain RunId#qualified qualified} form of it. */
+    public Optional<Run> run(RunId id, Predicate<Run> matches) {
+        return run(id).filter(matches)
+                .or(() -> runsWithUntested(id.series()).stream()
+                        .filter(run -> run.id().unqualified().equals(id) && matches.test(run))
+                        .findFirst());
+    }
+
+    /** Returns the ID under which a run that a user names is stored. If several clusters used the name, this cluster's run wins. */
+    public RunId resolve(RunId id) {
+        List<Run> runs = runsWithUntested(id.series());
+        List<RunId> named = runs.stream()
+                .map(Run::id)
+                .filter(each -> each.unqualified().equals(id))
+                .toList();
+        return named.size() == 1
+                ? named.getFirst()
+                : cluster(runs).map(id::qualified).filter(named::contains).orElse(id);
     }
 
     /** The runs of all series with those whose verification alone is damaged: they count as not tested. */

@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -69,8 +70,10 @@ class RandomDamageTest {
                 String what = damage + " " + file.getKey();
                 try {
                     Repository repository = open();
-                    RunId chosen =
-                            repository.newestVerified(SERIES).orElseThrow().id();
+                    RunId chosen = repository
+                            .newestVerified(SERIES, Assertions::fail)
+                            .orElseThrow()
+                            .id();
                     assertThat(chosen).as(what).isEqualTo(newest);
                     assertThat(read(repository, chosen))
                             .as(what)
@@ -90,7 +93,8 @@ class RandomDamageTest {
         byte[] intact = place.read(manifest);
         for (int length = 0; length < 40; length++) {
             place.files.put(manifest, Arrays.copyOf(intact, length));
-            assertThatThrownBy(() -> open().newestVerified(SERIES)).hasMessageContaining(manifest);
+            assertThatThrownBy(() -> open().newestVerified(SERIES, Assertions::fail))
+                    .hasMessageContaining(manifest);
         }
     }
 
@@ -99,11 +103,12 @@ class RandomDamageTest {
         String manifest = manifestOf(writeRuns(new Random(1)));
         place.delete(manifest);
         open().collectGarbage();
-        assertThatThrownBy(() -> open().newestVerified(SERIES)).hasMessageContainingAll(manifest, "name it");
+        assertThatThrownBy(() -> open().newestVerified(SERIES, Assertions::fail))
+                .hasMessageContainingAll(manifest, "name it");
 
         RunId next = write("next", Map.of("a", new byte[1]));
         open().collectGarbage();
-        assertThat(open().newestVerified(SERIES).map(Run::id)).contains(next);
+        assertThat(open().newestVerified(SERIES, Assertions::fail).map(Run::id)).contains(next);
         assertThat(place.list(Slot.of(manifest).verifications())).isEmpty();
     }
 
@@ -111,7 +116,7 @@ class RandomDamageTest {
     void damageToAnOlderRunDoesNotBlockTheNewest() {
         RunId newest = writeRuns(new Random(1));
         place.files.put(manifestOf(new RunId(SERIES, "run-1")), new byte[100]);
-        assertThat(open().newestVerified(SERIES).map(Run::id)).contains(newest);
+        assertThat(open().newestVerified(SERIES, Assertions::fail).map(Run::id)).contains(newest);
     }
 
     private String manifestOf(RunId id) {

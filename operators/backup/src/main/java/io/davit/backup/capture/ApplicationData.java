@@ -74,8 +74,8 @@ final class ApplicationData {
     private Pods pods(String home, RunWriter run) {
         return new Pods(
                 client,
-                run.id().toString(),
-                new Pods.Requester("BackupRun", home, run.id().name()),
+                run.id().unqualified().toString(),
+                new Pods.Requester("BackupRun", home, run.id().unqualified().name()),
                 mover);
     }
 
@@ -100,7 +100,8 @@ final class ApplicationData {
         List<String> warnings = List.of();
         Optional<String> snapshotClass = storage.classOf(claim);
         if (snapshotClass.isPresent()) {
-            ObjectNode taken = storage.take(claim, snapshotClass.get(), home, run.id());
+            ObjectNode taken =
+                    storage.take(claim, snapshotClass.get(), home, run.id().unqualified());
             snapshots.accept(taken.path("content").asText());
             how.set("snapshot", taken);
         } else {

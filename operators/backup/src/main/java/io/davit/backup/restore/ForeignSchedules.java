@@ -13,6 +13,7 @@ import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -47,7 +48,9 @@ final class ForeignSchedules implements RunReader {
         try (Stream<Entry> entries = run.entries()) {
             return run.run()
                     .cluster()
-                    .map(uid -> uid.equals(new ClusterIdentity(api).uid()))
+                    .map(id -> api.get(NAMESPACES, null, "kube-system")
+                            .filter(system -> system.getMetadata().getUid().equals(ClusterIdentity.uid(id)))
+                            .isPresent())
                     .orElseGet(() -> entries.anyMatch(entry -> isPresentNamespace(run, entry, api)));
         } catch (KubernetesClientException e) {
             if (e.getCode() == 403) {
@@ -64,6 +67,15 @@ final class ForeignSchedules implements RunReader {
                 .filter(present -> ClusterObjects.uid(ObjectJson.read(entry.path(), run.read(entry)))
                         .equals(present.getMetadata().getUid()))
                 .isPresent();
+    }
+
+    /** Returns the warning for a restored object that is a suspended schedule of another cluster. */
+    static Optional<String> warning(ObjectPath path, ObjectNode restored) {
+        return RESOURCES.contains(path.resource())
+                        && restored.at("/spec/suspend").asBoolean()
+                        && restored.at("/metadata/annotations").has(ANNOTATION)
+                ? Optional.of("suspended, because it was " + REASON)
+                : Optional.empty();
     }
 
     private static boolean isSchedule(Entry entry) {

@@ -307,6 +307,7 @@ final class ObjectWriter {
         if (choice.statusOf().contains(planned.from().resource())) {
             restoreStatus(planned);
         }
+        ForeignSchedules.warning(planned.to(), answer).ifPresent(warning -> tally.warn(planned.to(), warning));
         Result result = new Result(planned, done, detail, uid, has, false);
         if (!planned.to().resource().equals(SERVICES)) {
             return result;

@@ -59,17 +59,10 @@ final class RunOption {
         if (name != null) {
             return repository.run(new RunId(series, name)).orElseGet(() -> find(of(repository, backup), name));
         }
-        Optional<Run> verified = repository.newestVerified(series);
-        Run newest = of(repository, backup).getFirst();
-        Run found = verified.orElseThrow(
-                () -> new Problem("no run of %s was verified: name one of them".formatted(series)));
-        if (!newest.id().equals(found.id())) {
-            PrintWriter err = command.commandLine().getErr();
-            err.printf(
-                    "Warning: using %s, because the newer %s is not verified%n",
-                    found.id().name(), newest.id().name());
-            err.flush();
-        }
-        return found;
+        PrintWriter err = command.commandLine().getErr();
+        Optional<Run> verified = repository.newestVerified(series, warning -> err.println("Warning: " + warning));
+        err.flush();
+        return verified.orElseThrow(() -> new Problem("%s has no verified run: specify a run by name, such as %s"
+                .formatted(series, of(repository, backup).getFirst().id().name())));
     }
 }

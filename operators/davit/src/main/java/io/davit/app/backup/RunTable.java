@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Runs of backups as a table for people. */
-final class RunTable {
+public final class RunTable {
 
     private static final List<String> HEAD =
             List.of("BACKUP", "RUN", "STARTED", "ENTRIES", "SIZE", "STORED", "VERIFIED");
@@ -18,7 +18,21 @@ final class RunTable {
     static String of(List<Run> runs) {
         List<List<String>> rows = new ArrayList<>(List.of(HEAD));
         runs.forEach(run -> rows.add(row(run)));
-        return TextTable.aligned(rows);
+        return aligned(rows, runs);
+    }
+
+    /** Formats a header and a row for each run. If several clusters wrote the runs, a last column names them. */
+    public static String aligned(List<List<String>> rows, List<Run> runs) {
+        if (runs.stream().map(Run::cluster).distinct().count() < 2) {
+            return TextTable.aligned(rows);
+        }
+        List<List<String>> extended = new ArrayList<>();
+        for (int i = 0; i < rows.size(); i++) {
+            List<String> row = new ArrayList<>(rows.get(i));
+            row.add(i == 0 ? "CLUSTER" : runs.get(i - 1).cluster().orElse("unknown"));
+            extended.add(row);
+        }
+        return TextTable.aligned(extended);
     }
 
     private static List<String> row(Run run) {

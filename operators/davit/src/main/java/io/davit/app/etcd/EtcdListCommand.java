@@ -1,8 +1,8 @@
 package io.davit.app.etcd;
 
 import io.davit.app.backup.RepositoryOption;
+import io.davit.app.backup.RunTable;
 import io.davit.app.cli.Logging;
-import io.davit.app.cli.TextTable;
 import io.davit.etcd.copy.RecoveryPoints;
 import io.davit.etcd.copy.SnapshotFacts;
 import io.davit.repository.Repository;
@@ -61,7 +61,7 @@ final class EtcdListCommand implements Runnable {
                         roundedUp(range.time()),
                         run.isVerified() ? "yes" : "no"));
             }
-            out.print(TextTable.aligned(rows));
+            out.print(RunTable.aligned(rows, runs));
             out.flush();
             warnings.forEach(spec.commandLine().getErr()::println);
             spec.commandLine().getErr().flush();

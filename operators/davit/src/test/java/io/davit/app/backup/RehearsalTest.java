@@ -2,6 +2,7 @@ package io.davit.app.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.davit.app.Davit;
 import io.davit.app.server.Launch;
 import io.davit.app.server.Reach;
 import io.davit.copies.location.Home;
@@ -55,6 +56,8 @@ class RehearsalTest {
                     "Restore", "trial", "{backup: all, resources: [backups.davit.io, etcdsnapshotschedules.davit.io]}");
             assertThat(rehearsal.isSuspended(BACKUP)).isTrue();
             assertThat(rehearsal.isSuspended(SCHEDULE)).isTrue();
+            rehearsal.await("Restore", "trial", "backups.davit.io/default/all: suspended");
+            rehearsal.await("Restore", "trial", "etcdsnapshotschedules.davit.io/default/all: suspended");
 
             rehearsal.finish("BackupRun", "of-rehearsal", "{backupRef: {name: all}}");
             rehearsal.finish("EtcdSnapshot", "of-rehearsal", "{scheduleRef: {name: all}}");
@@ -84,6 +87,51 @@ class RehearsalTest {
                 rehearsal.await(kind, "all", status -> !status.contains("ForeignRuns"));
             }
             restoresFromAReadOnlyLocation(rehearsal);
+        }
+    }
+
+    @Test
+    void aCloneFromASnapshotExpiresNothingOfTheOriginalAndMayReuseItsRunNames() throws IOException {
+        try (Cluster production = new Cluster("production")) {
+            production.create(BACKUP, "all", "{source: default, retention: 1}");
+            production.finish("BackupRun", "monday", "{backupRef: {name: all}}");
+            production.create(SCHEDULE, "all", "{schedule: '0 3 29 2 *', retention: 1}");
+            production.await(SCHEDULE, "all", "lastVerifiedTime");
+            List<String> ofProduction = runsOf(production);
+            assertThat(Davit.commandLine()
+                            .execute(
+                                    "etcd",
+                                    "restore",
+                                    "--data-dir",
+                                    temp.resolve("clone").toString(),
+                                    "--location",
+                                    temp.resolve("backups/own").toString(),
+                                    "--key-file",
+                                    temp.resolve("backup.key").toString()))
+                    .isZero();
+
+            try (Cluster clone = new Cluster("clone")) {
+                assertThat(clone.uid()).isEqualTo(production.uid());
+                clone.finish("BackupRun", "tuesday", "{backupRef: {name: all}}");
+                clone.finish("EtcdSnapshot", "tuesday", "{scheduleRef: {name: all}}");
+                for (String kind : List.of(BACKUP, SCHEDULE)) {
+                    clone.await(kind, "all", "from: [%s]".formatted(production.uid()));
+                }
+                assertThat(runsOf(production)).hasSize(2).isEqualTo(ofProduction);
+
+                production.finish("BackupRun", "tuesday", "{backupRef: {name: all}}");
+                production.finish("EtcdSnapshot", "tuesday", "{scheduleRef: {name: all}}");
+                assertThat(runsOf(production))
+                        .filteredOn(name -> name.startsWith("tuesday@"))
+                        .hasSize(2);
+                assertThat(runsOf(production)).doesNotContain("monday");
+
+                String restore = "{backup: all, run: tuesday, resources: [configmaps]}";
+                production.finish("Restore", "own", restore);
+                production.await("Restore", "own", "run=tuesday@");
+                clone.finish("Restore", "own", restore);
+                clone.await("Restore", "own", "run=tuesday,");
+            }
         }
     }
 

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import io.davit.app.Davit;
@@ -11,8 +12,10 @@ import io.davit.pki.Credential;
 import io.davit.pki.HostNames;
 import io.davit.pki.Keyring;
 import io.davit.pki.Pem;
+import io.davit.repository.Repository;
 import io.davit.repository.blobstore.DirectoryPlace;
 import io.davit.repository.blobstore.Place;
+import io.davit.repository.crypto.Key;
 import io.davit.snapshot.EtcdDatabase;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -23,10 +26,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
+import java.security.MessageDigest;
 import java.security.cert.Certificate;
 import java.time.Clock;
+import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Base64;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import javax.net.ssl.KeyManagerFactory;
@@ -123,6 +131,105 @@ class ReleasedRepositoryTest {
                 .allSatisfy(request -> assertThat(request).contains("/eu-north-1/s3/", "test-token"));
     }
 
+    /** A separate process, because the SDK finds the SSO token through {@code HOME}. Its hosts file resolves only the mock's names. */
+    @Test
+    void opensAVirtualHostedBucketWithAnSsoProfile() throws Exception {
+        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.createContext("/", this::respond);
+        server.createContext("/federation/credentials", exchange -> {
+            boolean loggedIn = "sso-token".equals(exchange.getRequestHeaders().getFirst("x-amz-sso_bearer_token"));
+            byte[] body = """
+    {"roleCredentials": {"accessKeyId": "of-role", "secretAccessKey": "secret", "sessionToken": "role-session", "expiration": 32503680000000}}
+    """.getBytes(UTF_8);
+            try (exchange) {
+                exchange.sendResponseHeaders(loggedIn ? 200 : 401, body.length);
+                exchange.getResponseBody().write(body);
+            }
+        });
+        int port = server.getAddress().getPort();
+        Path cache = Files.createDirectories(temp.resolve(".aws/sso/cache"));
+        Files.writeString(temp.resolve(".aws/config"), """
+    [profile ops]
+    sso_session = company
+    sso_account_id = 111122223333
+    sso_role_name = Restore
+    region = eu-north-1
+    [sso-session company]
+    sso_region = eu-west-1
+    sso_start_url = https://sso.test/start
+    """);
+        String session =
+                HexFormat.of().formatHex(MessageDigest.getInstance("SHA-1").digest("company".getBytes(UTF_8)));
+        Files.writeString(cache.resolve(session + ".json"), """
+    {"accessToken": "sso-token", "expiresAt": "2999-01-01T00:00:00Z", "region": "eu-west-1", "startUrl": "https://sso.test/start"}
+    """);
+        Path hosts = Files.writeString(temp.resolve("hosts"), "127.0.0.1 localhost bucket.s3.test\n");
+        ProcessBuilder command = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-XX:TieredStopAtLevel=1",
+                        "-Djdk.net.hosts.file=" + hosts,
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        Davit.class.getName(),
+                        "backup",
+                        "list",
+                        "--location",
+                        "s3://bucket/west",
+                        "--endpoint",
+                        "http://s3.test:" + port,
+                        "--force-path-style=false",
+                        "--profile",
+                        "ops",
+                        "--key-file",
+                        temp.resolve("backup.key").toString())
+                .redirectErrorStream(true);
+        command.environment().clear();
+        command.environment()
+                .putAll(Map.of(
+                        "HOME",
+                        temp.toString(),
+                        "AWS_EC2_METADATA_DISABLED",
+                        "true",
+                        "AWS_ENDPOINT_URL",
+                        "http://127.0.0.1:" + port));
+        server.start();
+        try {
+            Process process = command.start();
+            String output = new String(process.getInputStream().readAllBytes(), UTF_8);
+
+            assertThat(process.waitFor()).as(output).isZero();
+            assertThat(output).contains("nightly-1");
+        } finally {
+            server.stop(0);
+        }
+        assertThat(requests)
+                .isNotEmpty()
+                .allSatisfy(request -> assertThat(request)
+                        .contains("bucket.s3.test:" + port, "Credential=of-role/", "/eu-north-1/s3/", "role-session"));
+    }
+
+    @Test
+    void opensARepositoryWithAKmsKey() throws IOException {
+        Path socket = temp.resolve("kms.sock");
+        Path directory = temp.resolve("repository");
+        List<String> list =
+                List.of("backup", "list", "--location", directory.toString(), "--kms-endpoint", "unix://" + socket);
+        Key key = Key.of(Base64.getMimeDecoder().decode(Files.readAllBytes(temp.resolve("backup.key"))));
+        try (var _ = new KmsPlugin(socket);
+                Repository repository =
+                        Repository.openExisting(new DirectoryPlace(directory), key, InstantSource.system())) {
+            repository.addKey(Key.ofKms(socket));
+            repository.removeOtherKeys(Key.ofKms(socket));
+
+            assertThat(run(list)).as("%s", said).isZero();
+            assertThat(said.toString()).contains("nightly-1");
+            assertThat(local("backup", "list")).isOne();
+        }
+        Files.deleteIfExists(socket);
+        assertThat(run(list)).isOne();
+        assertThat(said.toString()).contains(socket.toString());
+    }
+
     @Test
     void rejectsTwoKindsOfKey() {
         assertThat(local("backup", "list", "--kms-endpoint", "unix://" + temp.resolve("kms.sock")))
@@ -151,7 +258,7 @@ class ReleasedRepositoryTest {
         Place place = new DirectoryPlace(temp.resolve("repository"));
         String query = exchange.getRequestURI().getQuery();
         byte[] body = query == null
-                ? place.read(exchange.getRequestURI().getPath().replace("/bucket/west/", ""))
+                ? place.read(exchange.getRequestURI().getPath().replaceFirst("^(/bucket)?/west/", ""))
                 : place.list("").stream()
                         .filter(file ->
                                 ("west/" + file.name()).startsWith(query.replaceFirst(".*prefix=([^&]*).*", "$1")))

@@ -12,6 +12,7 @@ import io.davit.model.json.Json;
 import io.davit.repository.Repository;
 import io.davit.repository.blobstore.DirectoryPlace;
 import io.davit.repository.crypto.Key;
+import io.davit.repository.run.Origin;
 import io.davit.repository.run.RunId;
 import io.davit.repository.run.RunWriter;
 import io.davit.repository.run.Verification;
@@ -184,6 +185,47 @@ class EtcdCommandTest {
         assertThat(run("restore", "--data-dir", data, "--to-time", earliest.toString()))
                 .as(said.toString())
                 .isZero();
+    }
+
+    @Test
+    void doesNotGuessAmongTheSnapshotsOfSeveralClusters() throws IOException {
+        for (String cluster : List.of("production", "rehearsal")) {
+            RunId id = new RunId("shop/etcd/main", "of-" + cluster);
+            try (Repository repository = Repository.open(
+                                    new DirectoryPlace(temp.resolve("copies")),
+                                    Key.of(Files.readAllBytes(temp.resolve("key"))),
+                                    InstantSource.system())
+                            .usedBy(_ -> new Origin(cluster, 1));
+                    RunWriter writer = repository.begin(id)) {
+                writer.add("snapshot.db", Files.readAllBytes(temp.resolve("snapshot")));
+                ObjectNode facts = Json.object();
+                facts.putObject("etcd").put("revision", revision).put("history", id.name());
+                writer.commit(facts);
+                repository.add(id, new Verification(Instant.now(), true, 1, "restored"));
+            }
+        }
+        String data = temp.resolve("data").toString();
+
+        assertThat(run("restore", "--data-dir", data)).isOne();
+        assertThat(said.toString()).contains("of-production (cluster production", "of-rehearsal (cluster rehearsal");
+        assertThat(run("list")).isZero();
+        assertThat(said.toString()).contains("CLUSTER").containsPattern("yes +production");
+        assertThat(run("restore", "shop/main", "of-production", "--data-dir", data))
+                .as("%s", said)
+                .isZero();
+
+        try (Repository production = Repository.open(
+                        new DirectoryPlace(temp.resolve("copies")),
+                        Key.of(Files.readAllBytes(temp.resolve("key"))),
+                        InstantSource.system())
+                .usedBy(_ -> new Origin("production", 1))) {
+            assertThat(new RecoveryPoints(production, "shop/etcd/main")
+                            .find(new RecoveryTarget(null, null, null), Instant.now())
+                            .run()
+                            .id()
+                            .name())
+                    .isEqualTo("of-production");
+        }
     }
 
     @Test

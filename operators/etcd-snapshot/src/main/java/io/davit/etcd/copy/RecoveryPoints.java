@@ -6,6 +6,7 @@ import io.davit.etcd.member.EtcdException;
 import io.davit.etcd.member.EtcdException.Reason;
 import io.davit.repository.Repository;
 import io.davit.repository.error.RepositoryException;
+import io.davit.repository.run.ClusterChoice;
 import io.davit.repository.run.Run;
 import java.io.IOException;
 import java.time.Instant;
@@ -19,13 +20,23 @@ public final class RecoveryPoints {
     private final Repository repository;
     private final String series;
     private final List<Run> runs;
-    private final Optional<LatestSnapshot> latest;
+    private final List<LatestSnapshot> latest;
 
     public RecoveryPoints(Repository repository, String series) {
         this.repository = repository;
         this.series = series;
         this.latest = LatestSnapshot.read(repository, series);
         this.runs = repository.runsWithUntested(series);
+    }
+
+    private RecoveryPoints(RecoveryPoints all, ClusterChoice choice) {
+        this.repository = all.repository;
+        this.series = all.series;
+        this.latest = all.latest.stream()
+                .filter(each -> choice.includes(each.cluster()))
+                .toList();
+        this.runs =
+                all.runs.stream().filter(run -> choice.includes(run.cluster())).toList();
     }
 
     /**
@@ -51,6 +62,27 @@ public final class RecoveryPoints {
      * @throws EtcdException if it cannot be restored; the message names the last revision that can
      */
     public RecoveryPoint find(RecoveryTarget target, Instant now) throws IOException {
+        if (target.snapshot() != null) {
+            return findAmongRuns(target, now);
+        }
+        Optional<String> own = repository.cluster(runs);
+        ClusterChoice choice = ClusterChoice.of(runs, own);
+        // Another cluster, whose only snapshot is lost, may be the one that the user wants.
+        Optional<LatestSnapshot> lost = latest.stream()
+                .filter(each ->
+                        !choice.includes(each.cluster()) && !choice.cluster().equals(own))
+                .findFirst();
+        if (lost.isPresent()) {
+            throw new EtcdException(
+                    Reason.Damaged,
+                    "%s (cluster %s). To restore another cluster's snapshot, specify it by name: see davit etcd list"
+                            .formatted(
+                                    describe(lost.get()), lost.get().cluster().orElseThrow()));
+        }
+        return new RecoveryPoints(this, choice).findAmongRuns(target, now);
+    }
+
+    private RecoveryPoint findAmongRuns(RecoveryTarget target, Instant now) throws IOException {
         Long revision = target.revision();
         Instant time = revision == null ? target.time() : null;
         if (time != null && time.isAfter(now)) {
@@ -148,7 +180,7 @@ public final class RecoveryPoints {
                 .filter(each -> !each.history().equals(history) || each.revision() > reached)
                 .findFirst()
                 .map(this::describe)
-                .or(() -> latest.isPresent() ? Optional.empty() : unreadableManifest());
+                .or(() -> latest.isEmpty() ? unreadableManifest() : Optional.empty());
         if (damage.isPresent()) {
             throw RecoveryPoint.damaged(damage.get(), run, reached);
         }
@@ -157,7 +189,8 @@ public final class RecoveryPoints {
     /** Without the record of the last snapshot, any that cannot be read may be the last. */
     private Optional<String> unreadableManifest() {
         List<RepositoryException> problems = repository.unreadableRuns(series);
-        int untested = runs.size() - repository.runs(series).size();
+        int untested = repository.runsWithUntested(series).size()
+                - repository.runs(series).size();
         return problems.size() > untested
                 ? Optional.of("a snapshot that may be newer is damaged (%s)"
                         .formatted(problems.getFirst().getMessage()))
@@ -176,7 +209,9 @@ public final class RecoveryPoints {
     }
 
     private EtcdException noSnapshot(RecoveryTarget target) {
-        String cause = latest.filter(last -> runs.stream()
+        String cause = latest.stream()
+                .findFirst()
+                .filter(last -> runs.stream()
                         .noneMatch(run -> run.isVerified() && run.id().name().equals(last.name())))
                 .map(this::describe)
                 .or(this::unreadableManifest)

@@ -52,7 +52,7 @@ public final class SnapshotCopies {
         try (ScratchDirectory folder = ScratchDirectory.in(scratch)) {
             Path file = folder.file(SNAPSHOT);
             MemberStatus status = member.status();
-            String history = history(id, member, status.clusterId());
+            Optional<String> history = history(id, member, status.clusterId());
             member.saveSnapshot(file, bytes -> progress.accept("takes the snapshot: %d MB".formatted(bytes >> 20)));
             progress.accept("compares the snapshot with etcd");
             Hashed hashed = compared(member, file);
@@ -67,7 +67,7 @@ public final class SnapshotCopies {
                                         member.endpoint(),
                                         status.version(),
                                         status.clusterId(),
-                                        history,
+                                        history.orElse(run.id().name()),
                                         hashed)
                                 .toJson()));
             }
@@ -75,12 +75,12 @@ public final class SnapshotCopies {
     }
 
     /** That of the snapshot before, unless etcd has begun another one since: as another cluster, or by going back. */
-    private String history(RunId id, Member member, long cluster) {
+    private Optional<String> history(RunId id, Member member, long cluster) {
         Optional<Run> before = repository.localRuns(id.series()).stream()
                 .findFirst()
                 .filter(run -> SnapshotFacts.of(run).cluster() == cluster);
         if (before.isEmpty()) {
-            return id.name();
+            return Optional.empty();
         }
         Chain chain = chain(repository, before.get());
         long kept =
@@ -89,7 +89,9 @@ public final class SnapshotCopies {
         if (member.status().revision() < kept) {
             chain.close();
         }
-        return chain.isClosed() ? id.name() : SnapshotFacts.of(before.get()).history();
+        return chain.isClosed()
+                ? Optional.empty()
+                : Optional.of(SnapshotFacts.of(before.get()).history());
     }
 
     private static Hashed compared(Member member, Path file) throws IOException {
@@ -226,5 +228,11 @@ public final class SnapshotCopies {
     public static Chain chain(Repository repository, Run run) {
         return new Chain(
                 repository, run.id().series() + "/" + SnapshotFacts.of(run).history());
+    }
+
+    /** Deletes an expired snapshot, so that a restore does not report it as lost. */
+    public static void delete(Repository repository, Run run) {
+        LatestSnapshot.forget(repository, run);
+        repository.delete(run.id());
     }
 }

@@ -54,7 +54,7 @@ public final class StoreCopies {
                 Hashed hashed = store.read(saved, folder.file("store"));
                 return LatestSnapshot.record(
                         repository,
-                        run.commit(SnapshotFacts.ofStore(objectUid, id.name(), hashed)
+                        run.commit(SnapshotFacts.ofStore(objectUid, run.id().name(), hashed)
                                 .toJson()));
             }
         }

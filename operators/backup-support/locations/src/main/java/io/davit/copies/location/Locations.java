@@ -54,16 +54,11 @@ public final class Locations {
             InstantSource clock) {
         this.api = api;
         this.keys = new Keys(api, events);
-        this.identity = new ClusterIdentity(api);
+        this.identity = new ClusterIdentity(api, namespace);
         this.home = home;
         this.namespace = namespace;
         this.directories = directories;
         this.clock = clock;
-    }
-
-    /** The UID of this cluster, which each run records. */
-    public String cluster() {
-        return identity.uid();
     }
 
     public Repository open(Backup backup) {
@@ -112,7 +107,7 @@ public final class Locations {
         Path own = home.own();
         Path keyFile = home.keyFile();
         Key key = keyFile == null ? keys.own(namespace, null) : Keys.of(keyFile);
-        return Repository.open(directories.apply(own), key, clock).usedBy(identity::uid);
+        return Repository.open(directories.apply(own), key, clock).usedBy(identity::identify);
     }
 
     /** A Secret that a location names, which somebody may still have to make. */
@@ -127,12 +122,12 @@ public final class Locations {
     private Repository open(BackupLocation location, Place place) {
         Key key = keys.of(location);
         if (!isReadOnly(location)) {
-            return Repository.open(place, key, clock).usedBy(identity::uid);
+            return Repository.open(place, key, clock).usedBy(identity::identify);
         }
         String message = "BackupLocation %s is read-only: use another location, or remove spec.readOnly"
                 .formatted(Resources.name(location));
         return Repository.openExisting(new ReadOnlyPlace(place, message), key, clock)
-                .usedBy(identity::uid);
+                .usedBy(identity::identify);
     }
 
     private Place place(BackupLocation location) {

@@ -1,5 +1,6 @@
 package io.davit.copies.retention;
 
+import io.davit.copies.location.ClusterIdentity;
 import io.davit.crds.backup.Takeover;
 import io.davit.repository.run.Run;
 import io.fabric8.kubernetes.api.model.Condition;
@@ -14,19 +15,21 @@ import org.jspecify.annotations.Nullable;
 /**
  * Divides the runs of a schedule into those that a cluster's retention counts and may delete, and those that it leaves alone.
  *
- * @param cluster its UID
+ * @param cluster its ID
  */
 public record Ownership(String cluster, List<Run> own, List<Run> foreign) {
 
     /** Stands for the cluster of runs that record none. */
     private static final String UNKNOWN = "unknown";
 
-    /** @param hasObject whether the object that wrote a run is in this cluster: the only proof for a run that records no cluster */
+    /** @param hasObject whether the object that wrote a run is in this cluster: the only proof for a run that records no cluster, and none in a cluster that was restored from a snapshot */
     public static Ownership of(List<Run> runs, String cluster, @Nullable Takeover takeover, Predicate<Run> hasObject) {
         List<String> taken = takeover != null && takeover.by().equals(cluster) ? takeover.from() : List.of();
         Map<Boolean, List<Run>> parts = runs.stream()
                 .collect(Collectors.partitioningBy(run -> taken.contains(writer(run))
-                        || run.cluster().map(cluster::equals).orElseGet(() -> hasObject.test(run))));
+                        || run.cluster()
+                                .map(cluster::equals)
+                                .orElseGet(() -> !ClusterIdentity.isRestored(cluster) && hasObject.test(run))));
         return new Ownership(cluster, parts.getOrDefault(true, List.of()), parts.getOrDefault(false, List.of()));
     }
 

@@ -51,4 +51,11 @@ class OwnershipTest {
     void aTakeoverByAnotherClusterHasNoEffect() {
         assertThat(own(new Takeover("c", List.of("b", "unknown")))).isEqualTo(own(null));
     }
+
+    @Test
+    void aClusterThatWasRestoredFromASnapshotOwnsNothingOfTheOriginal() {
+        assertThat(Ownership.of(RUNS, "a.0123abcd", new Takeover("a", List.of("b")), _ -> true)
+                        .own())
+                .isEmpty();
+    }
 }

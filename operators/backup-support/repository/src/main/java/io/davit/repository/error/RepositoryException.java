@@ -17,6 +17,8 @@ public final class RepositoryException extends RuntimeException {
         Missing,
         /** There is a run of this name already. */
         Exists,
+        /** Several clusters have runs, and none was specified. */
+        Ambiguous,
         /** There is no room left. */
         NoSpace,
         /** The credentials do not allow it. */

@@ -2,6 +2,8 @@ package io.davit.repository.run;
 
 import io.davit.repository.blobstore.Place;
 import io.davit.repository.blobstore.Place.Stored;
+import io.davit.repository.error.RepositoryException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -25,9 +27,23 @@ public final class Mark {
         this.last = clock.instant();
     }
 
-    public static Mark leave(Place place, Slot slot, InstantSource clock) {
-        place.create(slot.mark(), NOTHING_MORE);
+    /** @param cluster a pseudonym of the writer's cluster; empty if it has none */
+    public static Mark leave(Place place, Slot slot, String cluster, InstantSource clock) {
+        place.create(slot.mark(), (cluster + "\n").getBytes(StandardCharsets.US_ASCII));
         return new Mark(place, slot, clock);
+    }
+
+    /** Returns whether the slot's mark exists and records a cluster other than the given one. */
+    public static boolean isOfAnotherCluster(Place place, Slot slot, String cluster) {
+        try {
+            String writer = new String(place.read(slot.mark()), StandardCharsets.US_ASCII).strip();
+            return !cluster.isEmpty() && !writer.isEmpty() && !writer.equals(cluster);
+        } catch (RepositoryException e) {
+            if (e.reason() != RepositoryException.Reason.Missing) {
+                throw e;
+            }
+            return false;
+        }
     }
 
     /** Says once an hour that the writer goes on. */

@@ -29,6 +29,8 @@ public record Run(
     /** The fact that identifies the cluster. */
     static final String CLUSTER = "clusterUid";
 
+    static final String CLUSTER_REVISION = "clusterRevision";
+
     /** Whether the run lacks part of what it was meant to contain. */
     public boolean isPartial() {
         return !facts.path(MISSING).isEmpty();
@@ -37,6 +39,11 @@ public record Run(
     /** The cluster that wrote the run; empty if the writer did not record it. */
     public Optional<String> cluster() {
         return facts.path(CLUSTER).stringValueOpt();
+    }
+
+    /** Returns the cluster's resource version when the run started, or 0 if it was not recorded. */
+    public long clusterRevision() {
+        return facts.path(CLUSTER_REVISION).asLong(0);
     }
 
     public boolean isVerified() {

@@ -33,7 +33,7 @@ public final class Writer implements RunWriter {
     private final Documents documents;
     private final InstantSource clock;
     private final RunId id;
-    private final Optional<String> cluster;
+    private final Optional<Origin> origin;
     private final Slot slot;
     private final Mark mark;
     private final Cutter cutter;
@@ -48,7 +48,7 @@ public final class Writer implements RunWriter {
             Documents documents,
             InstantSource clock,
             RunId id,
-            Optional<String> cluster,
+            Optional<Origin> origin,
             Slot slot,
             Mark mark,
             Cutter cutter,
@@ -57,7 +57,7 @@ public final class Writer implements RunWriter {
         this.documents = documents;
         this.clock = clock;
         this.id = id;
-        this.cluster = cluster;
+        this.origin = origin;
         this.slot = slot;
         this.mark = mark;
         this.cutter = cutter;
@@ -161,7 +161,7 @@ public final class Writer implements RunWriter {
         EntryList.Root list = new EntryList(packer).write(sorted);
         packer.finish();
         ObjectNode recorded = facts.deepCopy();
-        cluster.ifPresent(uid -> recorded.put(Run.CLUSTER, uid));
+        origin.ifPresent(each -> recorded.put(Run.CLUSTER, each.cluster()).put(Run.CLUSTER_REVISION, each.revision()));
         Run run = new Run(
                 id,
                 started,

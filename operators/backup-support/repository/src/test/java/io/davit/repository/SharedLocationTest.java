@@ -1,0 +1,131 @@
+package io.davit.repository;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.davit.model.json.Json;
+import io.davit.repository.blobstore.MemoryPlace;
+import io.davit.repository.crypto.Key;
+import io.davit.repository.run.Origin;
+import io.davit.repository.run.Run;
+import io.davit.repository.run.RunId;
+import io.davit.repository.run.RunWriter;
+import io.davit.repository.run.Slot;
+import io.davit.repository.run.Verification;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Several clusters and releases write the same series, and a restore chooses among their runs. */
+class SharedLocationTest {
+
+    private static final String SERIES = "shop/nightly";
+    private static final RunId MONDAY = new RunId(SERIES, "monday");
+
+    private final MemoryPlace place = new MemoryPlace();
+    private final List<String> warnings = new ArrayList<>();
+    private Instant now = Instant.EPOCH;
+
+    /** Like the CLI and earlier releases, it has no cluster. */
+    private final Repository plain = Repository.open(place, Key.of(Key.random()), () -> now);
+
+    private final Repository west = plain.usedBy(_ -> new Origin("west", 1));
+    private final Repository east = plain.usedBy(_ -> new Origin("east", 1));
+
+    private Run commit(Repository repository, String name) {
+        now = now.plusSeconds(60);
+        try (RunWriter writer = repository.begin(new RunId(SERIES, name))) {
+            return writer.commit(Json.object());
+        }
+    }
+
+    private void write(Repository repository, String name, boolean passed) {
+        repository.add(commit(repository, name).id(), new Verification(now, passed, 0, "compared"));
+    }
+
+    private String newest(Repository repository) {
+        return repository
+                .newestVerified(SERIES, warnings::add)
+                .orElseThrow()
+                .id()
+                .name();
+    }
+
+    @Test
+    void clustersThatUseTheSameNameKeepBothRuns() {
+        commit(west, "monday");
+        Run second = commit(east, "monday");
+
+        assertThat(second.id().name()).isEqualTo("monday@east");
+        assertThat(east.run(MONDAY, run -> run.cluster().equals(second.cluster()))
+                        .map(Run::id))
+                .contains(second.id());
+        assertThat(east.resolve(MONDAY)).isEqualTo(second.id());
+        assertThat(west.resolve(MONDAY)).isEqualTo(MONDAY);
+        assertThatThrownBy(() -> west.begin(MONDAY)).hasMessageContaining("already exists");
+
+        west.delete(MONDAY);
+        assertThatThrownBy(() -> east.begin(MONDAY)).hasMessageContaining("already exists");
+    }
+
+    @Test
+    void aWriterFencesOnlyThoseOfItsOwnCluster() {
+        try (RunWriter ofWest = west.begin(MONDAY);
+                RunWriter slow = east.begin(MONDAY);
+                RunWriter ofEast = east.begin(MONDAY)) {
+            assertThat(ofWest.commit(Json.object()).id()).isEqualTo(MONDAY);
+            assertThat(ofEast.commit(Json.object()).id()).isEqualTo(MONDAY.qualified("east"));
+            assertThatThrownBy(() -> slow.commit(Json.object())).hasMessageContaining("started again");
+        }
+    }
+
+    @Test
+    void aRestoreUsesItsOwnClusterOrTheOnlyOneAndOtherwiseNamesTheChoices() {
+        write(west, "production", true);
+        assertThat(newest(east)).isEqualTo("production");
+
+        write(east, "rehearsal", true);
+
+        assertThat(newest(west)).isEqualTo("production");
+        for (Repository third : List.of(plain, plain.usedBy(_ -> new Origin("north", 1)))) {
+            assertThatThrownBy(() -> newest(third))
+                    .hasMessageContainingAll("production (cluster west", "rehearsal (cluster east");
+        }
+        assertThat(warnings).isEmpty();
+    }
+
+    @Test
+    void runsWithoutAClusterArePredecessorsUnlessTheyContinue() {
+        write(plain, "before-upgrade", true);
+        write(west, "after-upgrade", true);
+        assertThat(newest(plain)).isEqualTo("after-upgrade");
+
+        write(plain, "not-upgraded", true);
+        assertThatThrownBy(() -> newest(plain)).hasMessageContaining("not-upgraded (cluster unknown");
+    }
+
+    @Test
+    void aLostVerificationOfAnEarlierReleaseFailsTheRestore() {
+        write(plain, "monday", true);
+        List<String> earlier = List.copyOf(place.files.keySet());
+        write(plain, "tuesday", true);
+        place.files.keySet().removeIf(file -> file.startsWith(Slot.VERIFICATIONS) && !earlier.contains(file));
+
+        assertThatThrownBy(() -> newest(west))
+                .hasMessageContainingAll("tuesday", "verifications/", "the older verified monday");
+    }
+
+    @Test
+    void skippedRunsAreReported() {
+        write(west, "monday", true);
+        write(west, "tuesday", false);
+        commit(west, "wednesday");
+
+        assertThat(newest(west)).isEqualTo("monday");
+        assertThat(warnings)
+                .containsExactly(
+                        "using run monday, because the newer wednesday is not verified",
+                        "using run monday, because the newer tuesday failed verification");
+    }
+}

@@ -1,0 +1,59 @@
+package io.davit.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.davit.copies.location.ClusterIdentity;
+import io.davit.model.json.Json;
+import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.runtime.api.KubernetesJson;
+import io.davit.repository.run.Origin;
+import io.davit.repository.run.Run;
+import io.davit.repository.run.RunId;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class ClusterIdentityTest {
+
+    private static List<Run> run(String cluster, long revision) {
+        return List.of(new Run(
+                new RunId("shop/nightly", "monday"),
+                Instant.EPOCH,
+                Instant.EPOCH,
+                0,
+                0,
+                0,
+                Json.object().put("clusterUid", cluster).put("clusterRevision", revision),
+                Optional.empty()));
+    }
+
+    @Test
+    void aClusterThatIsBehindItsOwnRunsGetsANewIdOnce() {
+        try (TestServer server = new TestServer()) {
+            ApiClient api = new ApiClient(server.admin(), new KubernetesJson(), Duration.ofSeconds(30));
+            ClusterIdentity identity = new ClusterIdentity(api, "default");
+            String uid = server.admin()
+                    .namespaces()
+                    .withName("kube-system")
+                    .get()
+                    .getMetadata()
+                    .getUid();
+            Origin first = identity.identify(List.of());
+            long ahead = first.revision() + 10_000;
+
+            assertThat(first.cluster()).isEqualTo(uid);
+            assertThat(identity.identify(run(uid, first.revision())).cluster()).isEqualTo(uid);
+            assertThat(identity.identify(run("another", ahead)).cluster()).isEqualTo(uid);
+
+            String clone = identity.identify(run(uid, ahead)).cluster();
+
+            assertThat(clone).startsWith(uid + ".");
+            assertThat(new ClusterIdentity(api, "default")
+                            .identify(run(uid, ahead))
+                            .cluster())
+                    .isEqualTo(clone);
+        }
+    }
+}
