@@ -10,9 +10,9 @@ import org.jspecify.annotations.Nullable;
 public interface Tokens {
 
     /**
-     * The owner; null when nobody knows the token, or it is for none of the audiences.
+     * Returns the token's user, or null if the token is unknown or not valid for any of the audiences.
      *
-     * @param audiences whom the token is shown to; empty for this server
+     * @param audiences the expected audiences; empty for this server
      * @param rejections receives the reason of each authenticator that recognizes the token and rejects it
      */
     @Nullable
