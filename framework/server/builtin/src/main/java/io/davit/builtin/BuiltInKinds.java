@@ -38,10 +38,10 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Every built-in kind. Immutable. */
+/** The immutable catalog of all built-in kinds. */
 public final class BuiltInKinds {
 
-    /** The groups in discovery's order; others follow. */
+    /** The API groups in discovery order. Unlisted groups come after them. */
     private static final List<String> GROUPS = List.of(
             "",
             "apiregistration.k8s.io",
@@ -73,7 +73,7 @@ public final class BuiltInKinds {
         all.forEach(kind -> byResource.put(kind.definition().resource(), kind));
     }
 
-    /** Asks every family for its kinds. */
+    /** Collects the kinds that the {@code …Kinds} classes declare. */
     public static BuiltInKinds load() {
         return new BuiltInKinds(Stream.of(
                         AdmissionKinds.all(),
@@ -113,12 +113,12 @@ public final class BuiltInKinds {
         return place < 0 ? GROUPS.size() : place;
     }
 
-    /** Groups come in discovery's order, a group's preferred version first. */
+    /** Returns all kinds, with groups in discovery order and each group's preferred version first. */
     public List<BuiltInKind> all() {
         return all;
     }
 
-    /** The definitions of all kinds, in the same order. */
+    /** Returns the resource definitions of all kinds, in the order of {@link #all}. */
     public List<ResourceDefinition> resources() {
         return all.stream().map(BuiltInKind::definition).toList();
     }

@@ -1,4 +1,4 @@
-/** The built-in kinds of Kubernetes, found by name: what is special to a kind stands in the package of its family. */
+/** The catalog of built-in Kubernetes kinds. Each subpackage has the strategies and table columns of related kinds. */
 @NullMarked
 package io.davit.builtin;
 

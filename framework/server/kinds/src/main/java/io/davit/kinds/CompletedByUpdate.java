@@ -2,9 +2,12 @@ package io.davit.kinds;
 
 import tools.jackson.databind.node.ObjectNode;
 
-/** For strategies of kinds of which some fields are stored only by the first update: until then, upstream fills them in whenever it reads. */
+/**
+ * Implemented by strategies whose kinds store some fields only on the first update. Until then, kube-apiserver fills
+ * them in on every read.
+ */
 public interface CompletedByUpdate {
 
-    /** Whether the first update of this new object is written even when it changes nothing. */
+    /** Returns whether the first update of this new object is written even if it changes nothing. */
     boolean isCompletedByFirstUpdate(ObjectNode created);
 }

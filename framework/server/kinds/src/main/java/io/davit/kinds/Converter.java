@@ -2,10 +2,12 @@ package io.davit.kinds;
 
 import tools.jackson.databind.node.ObjectNode;
 
-/** Turns a served version of a kind into its stored version and back. May change and return its argument. */
+/**
+ * Converts between a served version of a kind and its storage version. Methods may modify and return their argument.
+ */
 public interface Converter {
 
-    /** For a version that is stored as it is served. */
+    /** The converter for a version that is itself the storage version. */
     Converter IDENTITY = new Converter() {
         @Override
         public ObjectNode toStored(ObjectNode served) {

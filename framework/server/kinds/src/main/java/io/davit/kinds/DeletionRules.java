@@ -3,53 +3,66 @@ package io.davit.kinds;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
-/** For strategies of kinds that are not deleted like all others. */
+/** Implemented by strategies whose kinds have special deletion behavior. */
 public interface DeletionRules {
 
-    /** Those of almost all kinds. */
+    /** The default behavior. */
     DeletionRules USUAL = new DeletionRules() {};
 
-    /** The strategy's own, or the usual ones. */
+    /** Returns the strategy's own rules, or else the defaults. */
     static DeletionRules of(Strategy strategy) {
         return strategy instanceof DeletionRules own ? own : USUAL;
     }
 
     /**
-     * What happens to a deletion's grace period: null when the kind has none and goes at once; otherwise the seconds to wait, given
-     * what the client asked for (null when it said nothing).
+     * Returns the grace period in seconds, or null if the kind does not support graceful deletion.
+     *
+     * @param asked the grace period in the request; null if there is none
      */
     default @Nullable Long gracePeriod(ObjectNode object, @Nullable Long asked) {
         return null;
     }
 
-    /** Whether an object under deletion goes when an update takes its last finalizer; a namespace has finalizers of its own beside. */
+    /**
+     * Returns whether an update that removes the last finalizer of a terminating object deletes it. A Namespace also
+     * has {@code spec.finalizers}.
+     */
     default boolean finishesByUpdate(ObjectNode object) {
         return true;
     }
 
-    /** Whether other objects may go with this one: where none may, propagation says nothing. */
+    /** Returns whether objects of this kind can have dependents. If not, the propagation policy is ignored. */
     default boolean hasDependents() {
         return true;
     }
 
-    /** The propagation policy of a DELETE that names none: {@code background} for almost all, {@code orphan} for old kinds. */
+    /**
+     * Returns whether the default propagation policy is {@code Orphan}, as for some legacy kinds, instead of {@code
+     * Background}.
+     */
     default boolean orphansByDefault() {
         return false;
     }
 
-    /** What a DELETE that names no propagation policy is warned of; empty for almost all kinds. */
+    /** Returns the warning for a DELETE without a propagation policy; empty for most kinds. */
     default String defaultDeletionWarning() {
         return "";
     }
 
-    /** Called before a deletion is decided; may add finalizers that hold the object until its dependents are gone. */
+    /**
+     * Called before a deletion is processed. It may add finalizers that keep the object until its dependents are
+     * deleted.
+     */
     default void beforeDelete(ObjectNode object) {}
 
-    /** Whether only {@link #markDeleted} says what a deletion writes beside the deletion time: no grace period, no new generation. */
+    /**
+     * Returns whether a deletion sets only the deletion timestamp and whatever {@link #markDeleted} sets, without a
+     * grace period or a new generation.
+     */
     default boolean marksItself() {
         return false;
     }
 
-    /** Called when a deletion marks the object, after its deletion time is set; a namespace says so in its phase. */
+    /** Called after the deletion timestamp is set. A Namespace uses it to set its phase. */
     default void markDeleted(ObjectNode object) {}
 }

@@ -3,9 +3,9 @@ package io.davit.kinds;
 import java.util.function.Consumer;
 import tools.jackson.databind.node.ObjectNode;
 
-/** For strategies that warn of a new object even when it is refused. */
+/** Implemented by strategies that send warnings about a new object even if it is rejected. */
 public interface EarlyWarnings {
 
-    /** Texts for {@code Warning} headers; called before the object is prepared. */
+    /** Adds {@code Warning} headers. Called before the object is prepared for creation. */
     void warnEarly(ObjectNode object, Consumer<String> warn);
 }

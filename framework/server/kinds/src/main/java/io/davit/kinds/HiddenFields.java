@@ -2,9 +2,9 @@ package io.davit.kinds;
 
 import tools.jackson.databind.node.ObjectNode;
 
-/** For strategies of kinds with fields that are kept but not shown. */
+/** Implemented by strategies whose kinds have fields that are stored but not returned to clients. */
 public interface HiddenFields {
 
-    /** Takes out what is not shown as long as the object is as it is; answers whether there was any. */
+    /** Removes the fields that are hidden in the object's current state, and returns whether there were any. */
     boolean hide(ObjectNode object);
 }

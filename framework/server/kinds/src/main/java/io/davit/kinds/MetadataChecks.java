@@ -1,26 +1,26 @@
 package io.davit.kinds;
 
 /**
- * When and how often the metadata of an object is checked. The API checks that of an update for the object and again for its kind, and
- * every check tells what it finds; how often differs from kind to kind.
+ * Specifies when and how many times a kind's metadata is validated, to reproduce kube-apiserver's errors. It validates
+ * an update's metadata generically and again per kind, and reports the errors of each pass.
  *
- * @param turn when the metadata of a new object is checked
- * @param changes how often an update's is checked for what may not change
- * @param wholes how often an update's is checked like that of a new object, beyond the check that all kinds have in common
- * @param finalizers how often an update's is checked for unknown finalizers
+ * @param turn when the metadata of a new object is validated
+ * @param changes how many times an update is checked for changes to immutable metadata
+ * @param wholes how many times an update's metadata is validated as on create, in addition to the generic pass
+ * @param finalizers how many times an update is checked for unknown finalizers
  */
 public record MetadataChecks(Turn turn, int changes, int wholes, int finalizers) {
 
-    /** Those of most kinds. */
+    /** The checks of most kinds. */
     public static final MetadataChecks USUAL = new MetadataChecks(Turn.FIRST, 2, 0, 1);
 
-    /** When the metadata of a new object is checked. */
+    /** When the metadata of a new object is validated. */
     public enum Turn {
-        /** Before the kind's own rules, as for almost all. */
+        /** Before the kind's own validation, as for most kinds. */
         FIRST,
-        /** After them. */
+        /** After the kind's own validation. */
         LAST,
-        /** After them, and only when they found nothing. */
+        /** After the kind's own validation, and only if that found no errors. */
         WHEN_VALID
     }
 }

@@ -2,9 +2,9 @@ package io.davit.kinds;
 
 import tools.jackson.databind.node.ObjectNode;
 
-/** For strategies of kinds whose bodies may be unreadable though the types of all fields are right. */
+/** Implemented by strategies whose request bodies can fail to decode even though all fields have the right types. */
 public interface ReadableBody {
 
-    /** What keeps a body from being read as an object of the kind; empty when nothing does. */
+    /** Returns the reason why the body cannot be decoded; empty if it can. */
     String unreadable(ObjectNode body);
 }

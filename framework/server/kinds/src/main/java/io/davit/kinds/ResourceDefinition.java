@@ -16,8 +16,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One version of one resource: everything that discovery, storage and endpoints need to know of it. Built-in kinds and custom
- * resources differ only in where it came from.
+ * Describes one version of a resource for discovery, storage and the REST endpoints. Built-in and custom resources use
+ * the same class.
  */
 public final class ResourceDefinition {
 
@@ -58,7 +58,7 @@ public final class ResourceDefinition {
         return from.singular;
     }
 
-    /** The kind of a list, usually the kind with {@code List} at its end. */
+    /** Returns the kind of a list, which is usually the kind followed by {@code List}. */
     public String listKind() {
         return from.listKind;
     }
@@ -75,7 +75,7 @@ public final class ResourceDefinition {
         return from.namespaced;
     }
 
-    /** In alphabetical order. */
+    /** Returns the supported verbs in alphabetical order. */
     public Set<String> verbs() {
         return from.verbs;
     }
@@ -96,7 +96,7 @@ public final class ResourceDefinition {
         return from.selectableFields;
     }
 
-    /** Shows its objects as rows of a Table. */
+    /** Returns the printer for Table responses. */
     public TablePrinter table() {
         TablePrinter known = table;
         if (known == null) {
@@ -106,22 +106,22 @@ public final class ResourceDefinition {
         return known;
     }
 
-    /** Whether PUT on a missing name creates. */
+    /** Returns whether PUT creates an object that does not exist. */
     public boolean createdByPut() {
         return from.createdByPut;
     }
 
-    /** Whether PUT needs a resourceVersion. */
+    /** Returns whether PUT requires a {@code resourceVersion}. */
     public boolean needsVersion() {
         return from.needsVersion;
     }
 
-    /** Whether a DELETE that removes the object answers with it, instead of with a Status. */
+    /** Returns whether a DELETE that removes the object returns it instead of a Status. */
     public boolean answersWithDeleted() {
         return from.answersWithDeleted;
     }
 
-    /** Whether OpenAPI says that a DELETE answers with the object. */
+    /** Returns whether OpenAPI declares the object as the DELETE response. */
     public boolean documentsDeleted() {
         return from.documentsDeleted;
     }
@@ -130,27 +130,27 @@ public final class ResourceDefinition {
         return from.metadataChecks;
     }
 
-    /** The kind that discovery's storage version hash stands for. */
+    /** Returns the kind from which discovery's storage version hash is computed. */
     public GroupVersionKind hashedAs() {
         return from.hashedAs;
     }
 
-    /** The schema of the whole object; it may be loaded when first asked for. */
+    /** Returns the schema of the object, which may be loaded lazily. */
     public Schema schema() {
         return from.schema.get();
     }
 
-    /** The same with all descriptions, for documents. It may be read anew at each call. */
+    /** Returns the schema with descriptions, for OpenAPI. It may be reloaded on every call. */
     public Schema describedSchema() {
         return from.describedSchema == null ? schema() : from.describedSchema.get();
     }
 
-    /** Whether it comes from a CustomResourceDefinition. */
+    /** Returns whether a CustomResourceDefinition defines the resource. */
     public boolean custom() {
         return from.custom;
     }
 
-    /** A warning that every use of this version deserves; empty when it is not deprecated. */
+    /** Returns the warning for every request to this version; empty if it is not deprecated. */
     public String deprecationWarning() {
         return from.deprecationWarning;
     }
@@ -160,7 +160,7 @@ public final class ResourceDefinition {
         return resource.toString();
     }
 
-    /** Collects a definition; used once. */
+    /** A single-use builder. */
     public static final class Builder {
 
         private final GroupVersionKind kind;
@@ -273,7 +273,7 @@ public final class ResourceDefinition {
             return this;
         }
 
-        /** Only where {@link #schema} lacks descriptions. */
+        /** Sets the schema with descriptions. Needed only if {@link #schema} has none. */
         public Builder describedSchema(Supplier<Schema> value) {
             describedSchema = value;
             return this;

@@ -4,12 +4,12 @@ import java.util.List;
 import tools.jackson.databind.JsonNode;
 
 /**
- * A field that field selectors may name beyond {@code metadata.name} and {@code metadata.namespace}.
+ * A field that field selectors support in addition to {@code metadata.name} and {@code metadata.namespace}.
  *
- * @param label what a selector says, such as {@code spec.nodeName}
- * @param path the names to walk, such as {@code [spec, nodeName]}
- * @param absent what an object without the field is taken to have, such as {@code false} for {@code spec.unschedulable}; the path of another
- *     field when it begins with a dot
+ * @param label the field's name in selectors, such as {@code spec.nodeName}
+ * @param path the field's path in the object, such as {@code [spec, nodeName]}
+ * @param absent the value to use if the field is absent, such as {@code false} for {@code spec.unschedulable}; a value
+ *     that starts with a dot is the path of a fallback field
  */
 public record SelectableField(String label, List<String> path, String absent) {
 
@@ -17,12 +17,12 @@ public record SelectableField(String label, List<String> path, String absent) {
         path = List.copyOf(path);
     }
 
-    /** The field whose label is its path. */
+    /** Creates a field whose label is also its path. */
     public static SelectableField of(String label) {
         return new SelectableField(label, List.of(label.split("\\.")), "");
     }
 
-    /** Reads {@code label}, {@code label=absent}, {@code label:path} or {@code label:path=absent}. */
+    /** Parses {@code label}, {@code label=absent}, {@code label:path} or {@code label:path=absent}. */
     public static SelectableField parse(String text) {
         int equals = text.indexOf('=');
         String absent = equals < 0 ? "" : text.substring(equals + 1);
@@ -32,7 +32,7 @@ public record SelectableField(String label, List<String> path, String absent) {
         return new SelectableField(label, List.of(place.substring(colon + 1).split("\\.")), absent);
     }
 
-    /** The value as selectors compare it. */
+    /** Returns the field's value as the string that selectors compare. */
     public String value(JsonNode object) {
         JsonNode value = at(object, path);
         if (value.isValueNode() && !value.asString("").isEmpty()) {

@@ -4,12 +4,13 @@ import io.davit.model.GroupVersionKind;
 import java.util.Set;
 
 /**
- * A part of a resource with a path of its own, such as {@code status} or {@code scale}.
+ * A subresource, such as {@code status} or {@code scale}.
  *
- * @param name the last path segment
- * @param kind the kind it takes and answers, perhaps of another group ({@code autoscaling/v1, Kind=Scale})
- * @param foreignKind whether discovery names the kind's group and version because they differ from the resource's
- * @param verbs what can be done with it
+ * @param name the last segment of its URL path
+ * @param kind the kind of its requests and responses, which may be in another group, such as {@code autoscaling/v1,
+ *     Kind=Scale}
+ * @param foreignKind whether discovery lists the kind's group and version, because they differ from the resource's
+ * @param verbs the supported verbs
  */
 public record Subresource(String name, GroupVersionKind kind, boolean foreignKind, Set<String> verbs) {
 

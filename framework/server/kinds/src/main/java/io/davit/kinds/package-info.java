@@ -1,4 +1,4 @@
-/** What the API layer knows of a resource: its names, scope, verbs, schema and the strategy that is its own. */
+/** The description of a resource for the API layer: its names, scope, verbs, schema and strategy. */
 @NullMarked
 package io.davit.kinds;
 

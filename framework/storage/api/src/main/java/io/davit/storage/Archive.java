@@ -13,15 +13,15 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import java.util.zip.ZipOutputStream;
 
-/** What {@link Store#checkpoint} writes, as one stream: a zip archive, not compressed, with checksums. */
+/** Packs the output of {@link Store#checkpoint} into a single stream: an uncompressed zip archive with checksums. */
 public final class Archive {
 
     private Archive() {}
 
     /**
-     * Writes a checkpoint of the store into the stream.
+     * Writes a checkpoint of the store to the stream.
      *
-     * @param place where it is meanwhile, a directory that does not exist yet and is gone afterwards
+     * @param place a temporary directory, which must not exist yet and is deleted afterwards
      */
     public static void write(Store store, Path place, OutputStream out) throws IOException {
         try {
@@ -42,7 +42,7 @@ public final class Archive {
         }
     }
 
-    /** Writes the files of an archive into a directory. */
+    /** Extracts an archive into a directory. */
     public static void read(InputStream in, Path directory) throws IOException {
         Path root = directory.toAbsolutePath().normalize();
         ZipInputStream zip = new ZipInputStream(in);
@@ -56,7 +56,7 @@ public final class Archive {
         }
     }
 
-    /** Removes a directory with all that is in it; nothing when there is none. */
+    /** Deletes a directory recursively, if it exists. */
     public static void delete(Path directory) throws IOException {
         if (Files.exists(directory)) {
             for (Path file : below(directory).reversed()) {

@@ -3,11 +3,11 @@ package io.davit.storage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One write.
+ * A single write to the store.
  *
- * @param revision the revision it made
- * @param entry the new entry; null when the key was deleted
- * @param previous the entry before; null when the key was created, or when the previous value is no longer kept
+ * @param revision the revision of the write
+ * @param entry the new entry; null if the key was deleted
+ * @param previous the previous entry; null if the key was created, or if the previous value has been compacted
  */
 public record Change(
         String key,

@@ -1,6 +1,6 @@
 package io.davit.storage;
 
-/** The asked-for revision is no longer kept. */
+/** Thrown if the requested revision has been compacted. */
 public final class CompactedException extends StoreException {
 
     private static final long serialVersionUID = 1L;
@@ -18,7 +18,7 @@ public final class CompactedException extends StoreException {
         return asked;
     }
 
-    /** The revision up to which history is gone. */
+    /** Returns the revision up to which history has been compacted. */
     public long compacted() {
         return compacted;
     }

@@ -3,9 +3,9 @@ package io.davit.storage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A key with its value, the revision that created it and the revision that last wrote it. The value must not be changed.
+ * A key with its value, its create revision and its last modification revision. Callers must not modify the value.
  *
- * @param unreadable why the value cannot be read, as when it was encrypted with a key that is gone; null for all others
+ * @param unreadable the reason why the value cannot be read, such as a missing encryption key; null if it is readable
  */
 public record Entry(
         String key,
@@ -18,7 +18,9 @@ public record Entry(
         this(key, value, createRevision, modRevision, null);
     }
 
-    /** @throws StoreException when it is {@link #unreadable} */
+    /**
+     * @throws StoreException if the value is {@link #unreadable}
+     */
     @Override
     public byte[] value() {
         if (unreadable != null) {

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Hands everything on to another store. Whoever adds something to a store overrides what it is about. */
+/** A store that delegates every call to another store. Decorators override only the methods that they change. */
 public abstract class ForwardingStore implements Store {
 
     protected final Store store;

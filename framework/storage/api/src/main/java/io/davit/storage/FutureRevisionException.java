@@ -1,6 +1,6 @@
 package io.davit.storage;
 
-/** The asked-for revision is yet to come. */
+/** Thrown if the requested revision is newer than the store's current revision. */
 public final class FutureRevisionException extends StoreException {
 
     private static final long serialVersionUID = 1L;

@@ -4,7 +4,7 @@ import java.io.Serial;
 import java.io.Serializable;
 import java.util.Comparator;
 
-/** The order of keys: that of their UTF-8 bytes, which is that of their code points. */
+/** Orders keys by their UTF-8 bytes, which is the same as by code points. */
 public final class KeyOrder implements Comparator<String>, Serializable {
 
     public static final KeyOrder BY_UTF8_BYTES = new KeyOrder();

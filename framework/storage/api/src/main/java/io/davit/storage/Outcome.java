@@ -2,12 +2,15 @@ package io.davit.storage;
 
 import org.jspecify.annotations.Nullable;
 
-/** What became of a compare-and-set. */
+/** The result of a compare-and-set. */
 public sealed interface Outcome {
 
-    /** It was written, at this revision. For a deletion, {@code revision} is the deletion's. */
+    /** The write was committed at this revision. For a deletion, {@code revision} is the revision of the deletion. */
     record Committed(long revision) implements Outcome {}
 
-    /** It was not: the key has this newest entry instead, or none. */
+    /**
+     * The comparison failed and nothing was written. {@code current} is the key's current entry, or null if it has
+     * none.
+     */
     record Stale(@Nullable Entry current) implements Outcome {}
 }

@@ -3,11 +3,11 @@ package io.davit.storage;
 import java.util.List;
 
 /**
- * A part of a list.
+ * One page of a list.
  *
- * @param entries in key order
- * @param revision the revision that the list shows
- * @param more whether further keys follow
- * @param remaining how many keys follow; 0 when {@code more} is false
+ * @param entries the entries, in key order
+ * @param revision the revision at which the list was read
+ * @param more whether more keys follow
+ * @param remaining the number of keys that follow; 0 if {@code more} is false
  */
 public record Page(List<Entry> entries, long revision, boolean more, long remaining) {}

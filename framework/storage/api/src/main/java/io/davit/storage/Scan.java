@@ -7,14 +7,14 @@ import java.util.Queue;
 import java.util.function.Function;
 
 /**
- * What a caller has kept of all keys under a prefix.
+ * The result of {@link Store#scan}: the items that the caller derived from all entries under a prefix.
  *
- * @param items in key order
- * @param revision the revision that they show
+ * @param items the items, in key order
+ * @param revision the revision at which the entries were read
  */
 public record Scan<T>(List<T> items, long revision) {
 
-    /** By one list, whose entries are let go one by one. */
+    /** Scans with a single list call, releasing each entry once it has been mapped. */
     static <T> Scan<T> of(Store store, String prefix, Function<Entry, T> keep) {
         Unread unread = Unread.of(store.list(prefix, null, 0, 0));
         List<T> items = new ArrayList<>(unread.entries().size());

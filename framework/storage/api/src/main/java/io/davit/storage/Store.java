@@ -10,23 +10,29 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A key space in which every write makes a new revision, and whose past can be read until it is compacted.
+ * A multi-version key-value store with etcd's semantics: every write creates a revision, and earlier revisions stay
+ * readable until they are compacted.
  *
- * <p>Guarantees, checked by the contract kit for every engine:
+ * <p>The contract tests verify these guarantees for every engine:
  * <ul>
- *   <li>Revisions grow by at least 1 with each write, never go back (not even across restarts) and never are 0.</li>
- *   <li>A write is durable when its method returns, as far as the engine is durable at all. It is visible to reads and watches
- *       only after it is durable, strictly in the order of revisions.</li>
- *   <li>When a write's method returns, every watch of the same process has been told of it (an engine whose store is another
- *       process delivers as soon as it can; {@link #revision()} then tells how far to wait).</li>
+ * <li>Each write increases the revision by at least 1. Revisions never decrease, even across restarts, and are never
+ * 0.</li>
+ * <li>If the engine is durable, a write is durable when its method returns. It becomes visible to reads and watches
+ * only after it is durable, in strict revision order.</li>
+ * <li>When a write returns, it has been delivered to every watch in the same process. An engine backed by another
+ * process delivers as soon as it can, and {@link #revision()} shows its progress.</li>
  * </ul>
  *
- * <p>Keys are ordered by their UTF-8 bytes. All methods may be called by any thread, and block. Any of them throws a
- * {@link StoreException} when the engine cannot serve: full disk, failed sync, closed.
+ * <p>Keys are ordered by their UTF-8 bytes. All methods are thread-safe and blocking. They throw a {@link
+ * StoreException} if the engine cannot serve the call, such as after a failed sync, on a full disk, or once it is
+ * closed.
  */
 public interface Store extends AutoCloseable {
 
-    /** The newest revision that is visible, and of which every watch of this process has been told; 1 or more, also when nothing was written. */
+    /**
+     * Returns the latest revision that is visible and has been delivered to every watch in this process. It is at least
+     * 1, even for an empty store.
+     */
     long revision();
 
     /** Whether other processes may write to the same store. */
@@ -35,94 +41,112 @@ public interface Store extends AutoCloseable {
     }
 
     /**
-     * Returns when every watch of this process has been told of all writes that were acknowledged before the call, by whatever process: {@link
-     * #revision()} is then at least theirs. Where only this process writes, that is always so.
+     * Waits until all writes that any process had acknowledged before this call have been delivered to every watch in
+     * this process, so that {@link #revision()} includes them. Returns immediately if this process is the only writer.
      */
     default void catchUp() {}
 
-    /** The revision up to which history is gone; 0 when nothing was compacted. A list at this revision is refused, a watch from it works. */
+    /**
+     * Returns the revision up to which history has been compacted, or 0 if there was no compaction. A list at this
+     * revision is rejected, but a watch can start from it.
+     */
     long compactedRevision();
 
-    /** The newest value of the key. */
+    /** Returns the current entry of a key. */
     Optional<Entry> get(String key);
 
     /**
-     * The value of the key as it was at a revision.
+     * Returns the entry of a key at a revision.
      *
-     * @throws CompactedException when the revision is no longer kept
-     * @throws FutureRevisionException when it is yet to come
+     * @throws CompactedException if the revision has been compacted
+     * @throws FutureRevisionException if the revision does not exist yet
      */
     Optional<Entry> get(String key, long revision);
 
     /**
-     * Keys that start with {@code prefix}, in order.
+     * Lists the keys that start with {@code prefix}, in key order.
      *
-     * @param after only keys greater than this one; null for all
-     * @param limit at most so many entries; 0 for no limit
-     * @param revision as of this revision; 0 for the newest
-     * @throws CompactedException when the revision is no longer kept
-     * @throws FutureRevisionException when it is yet to come
+     * @param after only keys greater than this one are returned; null for all keys
+     * @param limit the maximum number of entries; 0 for no limit
+     * @param revision the revision to read at; 0 for the latest
+     * @throws CompactedException if the revision has been compacted
+     * @throws FutureRevisionException if the revision does not exist yet
      */
     Page list(String prefix, @Nullable String after, int limit, long revision);
 
     /**
-     * All keys that start with {@code prefix}, at the newest revision. An engine may hand over each entry as it reads it, so that the entries are never in
-     * memory together.
+     * Maps all entries whose keys start with {@code prefix}, at the latest revision. An engine may stream the entries,
+     * so that they are never all in memory at once.
      *
-     * @param keep makes what is kept of an entry; it may be asked twice about one
+     * @param keep maps an entry to a result item; it may be called twice for the same entry
      */
     default <T> Scan<T> scan(String prefix, Function<Entry, T> keep) {
         return Scan.of(this, prefix, keep);
     }
 
     /**
-     * Writes the key if its newest revision is {@code expected}.
+     * Writes the key if its last modification revision is {@code expected}.
      *
-     * @param expected the {@link Entry#modRevision()} that the caller has seen; 0 when the key must not exist
-     * @param value the new value; null deletes the key. Deleting a key that does not exist writes nothing: it is stale.
+     * @param expected the {@link Entry#modRevision()} that the caller has read; 0 if the key must not exist
+     * @param value the new value; null deletes the key. Deleting a missing key writes nothing and returns a stale
+     *     outcome.
      */
     Outcome compareAndSet(String key, long expected, byte @Nullable [] value);
 
     /**
-     * Tells the listener of every change to keys that start with {@code prefix}, from the revision after {@code revision} on, in order
-     * and without a gap, until it is closed or the store is (then it {@linkplain WatchListener#failed fails}). Events of the past come before this method returns or soon after it, on any thread, but never two at a time.
+     * Delivers every change after {@code revision} to keys that start with {@code prefix}, in order and without gaps,
+     * until the subscription is closed. If the store is closed first, the watch {@linkplain WatchListener#failed
+     * fails}. Historical events are delivered before or shortly after this method returns, on any thread, but never
+     * concurrently.
      *
-     * @param revision the last revision already known; at least {@link #compactedRevision()}; it may be yet to come
-     * @throws CompactedException when changes after {@code revision} are no longer kept
+     * @param revision the last revision that the caller knows: at least {@link #compactedRevision()}, and possibly a
+     *     future revision
+     * @throws CompactedException if changes after {@code revision} have been compacted
      */
     Subscription watch(String prefix, long revision, WatchListener listener);
 
-    /** Forgets what only revisions up to and including {@code revision} need. Compacting again at or below is a no-op; a future revision is refused. */
+    /**
+     * Discards the history up to and including {@code revision}. Compacting again at or below that revision has no
+     * effect; a future revision is rejected.
+     */
     void compact(long revision);
 
     /**
-     * Keeps a few bytes beside the keys and without a revision, for whoever looks after the store. They are as durable as the next write; an engine
-     * whose content ends with its process keeps nothing.
+     * Stores a few bytes of maintenance metadata outside the key space, without creating a revision. They become
+     * durable with the next write. Engines that are not durable discard them.
      */
     default void remember(byte[] few) {}
 
-    /** What {@link #remember} was last given; empty when that was nothing, or is not kept. */
+    /**
+     * Returns the bytes last passed to {@link #remember}; empty if there are none or the engine does not store them.
+     */
     default byte[] remembered() {
         return new byte[0];
     }
 
-    /** The same store for the objects of one resource, which a layer over an engine may keep in their own way. */
+    /**
+     * Returns a view of this store for the objects of one resource, so that a decorator can store them differently,
+     * such as encrypted.
+     */
     default Store keeping(GroupResource resource) {
         return this;
     }
 
     /**
-     * Whether the value of a key would be kept otherwise if it was written now, such as with a newer encryption key. Then a write is worth making that changes
-     * nothing else.
+     * Returns whether the key's value would be stored differently if it were written now, such as with a newer
+     * encryption key. If so, even a no-op update should be written.
      */
     default boolean isOutdated(String key) {
         return false;
     }
 
-    /** Writes a consistent copy into a directory that does not exist yet; the copy can be opened as a store of the same engine. */
+    /**
+     * Writes a consistent checkpoint into a directory that must not exist yet. The same engine can open the checkpoint
+     * as a store.
+     */
     void checkpoint(Path directory);
 
-    /** Writes a consistent copy as one {@linkplain Archive#read stream}. */
+    /** Writes a consistent checkpoint as a single {@linkplain Archive#read stream}. */
     default void checkpoint(OutputStream out) throws IOException {
         Path place = Files.createTempDirectory("davit-checkpoint-");
         try {

@@ -2,7 +2,7 @@ package io.davit.storage;
 
 import org.jspecify.annotations.Nullable;
 
-/** The store cannot do what was asked. The message says what is wrong and what would work, in one line. */
+/** Thrown if a store operation fails. The message states the problem and the remedy in one line. */
 public class StoreException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

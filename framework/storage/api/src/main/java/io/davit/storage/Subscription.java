@@ -1,6 +1,9 @@
 package io.davit.storage;
 
-/** A running watch. After {@link #close()} returns, at most the one delivery that was under way still ends. */
+/**
+ * A handle for a running watch. After {@link #close()} returns, only a delivery that is already in progress may
+ * complete.
+ */
 public interface Subscription extends AutoCloseable {
 
     @Override

@@ -2,7 +2,7 @@ package io.davit.storage;
 
 import org.jspecify.annotations.Nullable;
 
-/** The store cannot serve just now: it may a little later. Nothing was written. */
+/** Thrown if the store is temporarily unavailable. Nothing was written. */
 public final class UnavailableException extends StoreException {
 
     private static final long serialVersionUID = 1L;
@@ -14,17 +14,17 @@ public final class UnavailableException extends StoreException {
         this.overloaded = overloaded;
     }
 
-    /** It cannot be reached, or has nobody who decides. */
+    /** Creates the exception for a store that is unreachable or has no leader. */
     public static UnavailableException unreachable(String message, Throwable cause) {
         return new UnavailableException(message, false, cause);
     }
 
-    /** It answers, but does not tell soon enough what has changed. */
+    /** Creates the exception for a store that responds, but whose watch lags too far behind. */
     public static UnavailableException late(String message) {
         return new UnavailableException(message, false, null);
     }
 
-    /** It has too much to do. */
+    /** Creates the exception for an overloaded store. */
     public static UnavailableException overloaded(String message, Throwable cause) {
         return new UnavailableException(message, true, cause);
     }

@@ -1,16 +1,19 @@
 package io.davit.storage;
 
-/** Is told of changes, in the order of their revisions, never by two threads at a time. It must not block: it holds up all writes. */
+/**
+ * Receives changes in revision order, never concurrently. A listener must not block, because that delays all writes.
+ */
 public interface WatchListener {
 
     void changed(Change change);
 
     /**
-     * All changes up to and including this revision have been delivered. Every engine calls it once when the past has been
-     * delivered (with a revision at least as new as the store's when the watch began), and later whenever it likes.
+     * Reports that all changes up to and including this revision have been delivered. Every engine calls it once after
+     * replaying history, with a revision no older than the store's at the start of the watch, and may call it at any
+     * time afterwards.
      */
     default void progress(long revision) {}
 
-    /** The watch ended for a reason that is not {@link Subscription#close()}; nothing more follows. */
+    /** Reports that the watch ended for a reason other than {@link Subscription#close()}. No further calls follow. */
     default void failed(StoreException cause) {}
 }

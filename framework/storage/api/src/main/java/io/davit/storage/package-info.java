@@ -1,4 +1,7 @@
-/** The revisioned key space that every engine provides, with compare-and-set writes, lists at a revision and watches. */
+/**
+ * The multi-version key-value API that every storage engine implements: compare-and-set writes, lists at a revision,
+ * and watches.
+ */
 @NullMarked
 package io.davit.storage;
 

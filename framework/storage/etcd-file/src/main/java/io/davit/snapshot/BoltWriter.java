@@ -15,9 +15,11 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a bbolt database from sorted entries, each page once: it has no free pages, as after a defragmentation.
+ * Writes a bbolt database from sorted entries in a single pass. The result has no free pages, like a defragmented
+ * database.
  *
- * <p>The file has two pages of metadata, an empty list of free pages, and then the trees of all buckets from their leaves up. Numbers are little-endian.
+ * <p>The file consists of two meta pages, an empty freelist, and the B+ trees of all buckets, written bottom-up.
+ * Numbers are little-endian.
  *
  * @see <a href="https://github.com/etcd-io/bbolt/blob/main/internal/common/page.go">bbolt's pages</a>
  */
@@ -30,19 +32,21 @@ public final class BoltWriter implements Closeable {
     private final Map<String, Long> buckets = new TreeMap<>();
     private long next = FREELIST_PAGE + 1;
 
-    /** @param path of a file that is not there yet */
+    /**
+     * @param path the file to create, which must not exist
+     */
     public BoltWriter(Path path) throws IOException {
         this.file = FileChannel.open(path, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
     }
 
-    /** A key with what it leads to: a value in a leaf, the number of a page in a branch. */
+    /** A key with its value in a leaf page, or with its child page ID in a branch page. */
     private record Element(byte[] key, byte[] value, long page, int flags) {
         int size() {
             return Page.ELEMENT + key.length + value.length;
         }
     }
 
-    /** Takes the entries of one bucket in the order of their keys. */
+    /** Accepts the entries of one bucket, in key order. */
     public final class Bucket implements Closeable {
 
         private final String name;
@@ -62,12 +66,12 @@ public final class BoltWriter implements Closeable {
         }
     }
 
-    /** Begins a bucket; the one before must be closed. */
+    /** Starts a bucket. The previous one must be closed. */
     public Bucket bucket(String name) {
         return new Bucket(name);
     }
 
-    /** All pages that are as far from the leaves. Only the last one is in memory. */
+    /** One level of a B+ tree. Only its last page is held in memory. */
     private final class Level {
 
         private final int type;
@@ -87,7 +91,7 @@ public final class BoltWriter implements Closeable {
             size += element.size();
         }
 
-        /** Writes the open page, and returns the level that refers to it. */
+        /** Writes the current page, and returns the parent level. */
         private Level write() throws IOException {
             Level parent = above == null ? new Level(Page.BRANCH) : above;
             above = parent;
@@ -97,13 +101,13 @@ public final class BoltWriter implements Closeable {
             return parent;
         }
 
-        /** Writes what is left, and the branches above. Returns the page at the top. */
+        /** Writes the remaining pages of this level and those above it, and returns the ID of the root page. */
         long finish() throws IOException {
             return above == null ? writePage(type, open, size) : write().finish();
         }
     }
 
-    /** An element's header tells how far behind it its key is; values follow their keys. */
+    /** Writes a page. Each element header holds the relative offset of its key, and each value follows its key. */
     private long writePage(int type, List<Element> elements, int size) throws IOException {
         int pages = Math.ceilDiv(size, PAGE);
         ByteBuffer page = page(next, type, elements.size(), pages - 1);
@@ -143,7 +147,7 @@ public final class BoltWriter implements Closeable {
         }
     }
 
-    /** Makes the file whole: it is safe on disk afterwards. */
+    /** Completes the file and syncs it to disk. */
     public void finish() throws IOException {
         Level root = new Level(Page.LEAF);
         for (Map.Entry<String, Long> bucket : buckets.entrySet()) {

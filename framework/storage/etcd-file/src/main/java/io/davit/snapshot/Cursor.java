@@ -6,7 +6,8 @@ import java.util.Arrays;
 import java.util.Deque;
 
 /**
- * Goes through the keys of a bucket in order. On the way it checks all that etcd relies on to find them, so that damage ends it and nothing else does.
+ * Iterates over the keys of a bbolt bucket in order. It checks exactly the invariants that etcd needs to find them, so
+ * it fails only on real corruption.
  */
 final class Cursor {
 
@@ -14,7 +15,7 @@ final class Cursor {
     private final SnapshotFile file;
     private final Deque<Step> steps = new ArrayDeque<>();
 
-    /** The last key, or what the branch says of the next one: that it is not smaller. */
+    /** The lower bound for the next key: the previous key, or the key in the parent branch. */
     private byte[] last = {};
 
     private boolean mayEqualLast = true;
@@ -27,7 +28,7 @@ final class Cursor {
         this.page = root;
     }
 
-    /** Goes to the next key; false when there is none. */
+    /** Advances to the next key; returns false at the end. */
     boolean next() {
         while (true) {
             element++;
@@ -53,7 +54,7 @@ final class Cursor {
         }
     }
 
-    /** Goes to the next key of a bucket in which there are no others; false when there is none. */
+    /** Advances to the next key of a bucket that must not contain nested buckets; returns false at the end. */
     boolean nextValue() {
         boolean found = next();
         if (found && isBucket()) {
@@ -62,7 +63,7 @@ final class Cursor {
         return found;
     }
 
-    /** Goes to the last key at once; false when there is none. */
+    /** Moves to the last key; returns false if the bucket is empty. */
     boolean last() {
         while (true) {
             element = page.count() - 1;
@@ -100,7 +101,10 @@ final class Cursor {
         return page.isBucket(element);
     }
 
-    /** The bucket that the value is: small ones are in it, larger ones have pages of their own. */
+    /**
+     * Returns a cursor for the nested bucket at the current key. Small buckets are inline; larger ones have their own
+     * pages.
+     */
     Cursor bucket() {
         long at = valueAt();
         if (valueSize() < Page.HEADER) {

@@ -1,6 +1,9 @@
 package io.davit.snapshot;
 
-/** What was asked for cannot be read, because the snapshot is damaged. The message is that of the {@link #finding}. */
+/**
+ * Thrown if the requested data cannot be read because the snapshot is corrupt. The message is that of the {@link
+ * #finding}.
+ */
 public final class DamagedException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

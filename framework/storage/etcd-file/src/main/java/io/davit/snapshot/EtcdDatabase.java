@@ -14,10 +14,11 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * A file that {@code etcdctl snapshot save} wrote, or the database of a member that has stopped. It is read a few kilobytes at a time, however large it is.
- *
- * <p>Methods throw a {@link DamagedException} when what they need is damaged; {@link #verify} tells of all damage instead. One thread may use a snapshot at a
+ * Reads a file written by {@code etcdctl snapshot save}, or the database of a stopped etcd member, a few kilobytes at a
  * time.
+ *
+ * <p>Methods throw a {@link DamagedException} if the data they need is corrupt, whereas {@link #verify} reports all
+ * corruption. Not thread-safe.
  */
 public final class EtcdDatabase implements Closeable {
 
@@ -27,37 +28,39 @@ public final class EtcdDatabase implements Closeable {
         this.file = file;
     }
 
-    /** @throws IOException when the file cannot be opened; what is in it is not looked at yet */
+    /**
+     * @throws IOException if the file cannot be opened; its content is not checked yet
+     */
     public static EtcdDatabase open(Path file) throws IOException {
         return new EtcdDatabase(SnapshotFile.open(file));
     }
 
-    /** The revision that etcd was at, taken from the bytes of the snapshot. */
+    /** Returns etcd's revision at the time of the snapshot. */
     public long revision() {
         Writes writes = new Writes(new Pages(file));
         return Math.max(writes.last() ? writes.revision() : 1, compactedRevision());
     }
 
-    /** The revision before which history is gone; 0 when nothing was compacted. */
+    /** Returns the revision before which history has been compacted, or 0 if there was no compaction. */
     public long compactedRevision() {
         return Writes.compacted(new Pages(file));
     }
 
-    /** All that is wrong with the snapshot; nothing when it can be restored. */
+    /** Returns all problems of the snapshot; empty if it can be restored. */
     public List<Finding> verify() {
         return new Verification(file).findings();
     }
 
-    /** The newest value of a key; empty when there is no such key. */
+    /** Returns the latest value of a key; empty if the key does not exist. */
     public Optional<KeyValue> get(String key) {
         return get(key, 0);
     }
 
     /**
-     * The value of a key as it was at a revision.
+     * Returns the value of a key at a revision.
      *
-     * @param revision 0 for the newest
-     * @throws IllegalArgumentException when the revision is compacted or yet to come
+     * @param revision the revision to read at; 0 for the latest
+     * @throws IllegalArgumentException if the revision has been compacted or does not exist yet
      */
     public Optional<KeyValue> get(String key, long revision) {
         byte[] wanted = key.getBytes(StandardCharsets.UTF_8);
@@ -74,16 +77,17 @@ public final class EtcdDatabase implements Closeable {
     }
 
     /**
-     * The keys that start with {@code prefix}, in the order of their bytes. Their values are read when they are asked for; a key takes about 200 bytes of memory.
+     * Lists the keys that start with {@code prefix}, in byte order. Values are read lazily; each key takes about 200
+     * bytes of memory.
      *
-     * @param revision as of this revision; 0 for the newest
-     * @throws IllegalArgumentException when the revision is compacted or yet to come
+     * @param revision the revision to read at; 0 for the latest
+     * @throws IllegalArgumentException if the revision has been compacted or does not exist yet
      */
     public List<KeyValue> list(String prefix, long revision) {
         return list(key -> key.startsWith(prefix), revision);
     }
 
-    /** The same for keys that are wanted for any reason. The others take no memory. */
+    /** Lists the keys that match a predicate. Other keys take no memory. */
     public List<KeyValue> list(Predicate<String> wanted, long revision) {
         long until = until(revision);
         Map<String, KeyValue> live = new HashMap<>();
@@ -91,7 +95,7 @@ public final class EtcdDatabase implements Closeable {
         while (writes.next() && writes.revision() <= until) {
             KeyValue write = writes.read();
             if (wanted.test(write.key())) {
-                // One character for each byte, whatever they mean.
+                // ISO 8859-1 maps each byte to one character, so binary keys are preserved.
                 String name = new String(write.rawKey(), StandardCharsets.ISO_8859_1);
                 if (writes.isDeletion()) {
                     live.remove(name);
@@ -106,9 +110,10 @@ public final class EtcdDatabase implements Closeable {
     }
 
     /**
-     * The last write of each key that existed at a revision: those that compaction keeps. It needs a bounded part of the heap, however many keys there are.
+     * Finds the last write of each key that existed at a revision, which are the writes that compaction retains. Heap
+     * use is bounded for any number of keys.
      *
-     * @return their positions, from 0, among the entries of the bucket {@code key} that have a value
+     * @return their zero-based positions among the entries of the {@code key} bucket that have a value
      */
     public BitSet currentWrites(long revision) {
         return currentWrites(revision, new KeyStates());
@@ -129,7 +134,7 @@ public final class EtcdDatabase implements Closeable {
         return current;
     }
 
-    /** The leases that had been granted and not revoked, in the order of their numbers. */
+    /** Returns the leases that were granted and not revoked, ordered by ID. */
     public List<Lease> leases() {
         List<Lease> leases = new ArrayList<>();
         new Pages(file).bucket("lease").ifPresent(bucket -> {
@@ -140,7 +145,7 @@ public final class EtcdDatabase implements Closeable {
         return leases;
     }
 
-    /** The names of all buckets of the database, such as {@code key}, {@code lease} and {@code auth}. */
+    /** Returns the names of all buckets, such as {@code key}, {@code lease} and {@code auth}. */
     public List<String> buckets() {
         List<String> names = new ArrayList<>();
         Cursor buckets = new Pages(file).buckets();
@@ -150,13 +155,13 @@ public final class EtcdDatabase implements Closeable {
         return names;
     }
 
-    /** Takes the entries of a bucket as they are in the database. */
+    /** Receives the raw entries of a bucket. */
     @FunctionalInterface
     public interface Entries {
         void entry(byte[] key, byte[] value) throws IOException;
     }
 
-    /** Reads a bucket as it is, in the order of its keys, for whoever writes a database anew. One that is not there has no entries. */
+    /** Reads the raw entries of a bucket in key order, for rewriting a database. A missing bucket has no entries. */
     public void each(String bucket, Entries entries) throws IOException {
         Optional<Cursor> cursor = new Pages(file).bucket(bucket);
         while (cursor.isPresent() && cursor.get().nextValue()) {

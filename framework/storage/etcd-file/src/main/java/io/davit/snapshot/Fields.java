@@ -1,7 +1,7 @@
 package io.davit.snapshot;
 
 /**
- * Goes through the fields of a protobuf message in the file.
+ * Iterates over the fields of a protobuf message in the file.
  *
  * @see <a href="https://protobuf.dev/programming-guides/encoding/">The encoding</a>
  */
@@ -28,7 +28,7 @@ final class Fields {
         this.at = start;
     }
 
-    /** Goes to the next field; false when there is none. */
+    /** Advances to the next field; returns false at the end. */
     boolean next() {
         if (at == end) {
             return false;
@@ -61,13 +61,13 @@ final class Fields {
         return number;
     }
 
-    /** What a field has that is a number. */
+    /** Returns the value of a numeric field. */
     long value() {
         require(VARINT);
         return value;
     }
 
-    /** How many bytes a field has that is a key, a text or a message. */
+    /** Returns the size of a length-delimited field. */
     int size() {
         require(LENGTH_DELIMITED);
         if (value > Integer.MAX_VALUE) {
@@ -82,7 +82,7 @@ final class Fields {
         }
     }
 
-    /** Where the field's bytes begin. */
+    /** Returns the file offset of the field's bytes. */
     long valueAt() {
         return valueAt;
     }

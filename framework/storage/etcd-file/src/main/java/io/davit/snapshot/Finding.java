@@ -1,25 +1,28 @@
 package io.davit.snapshot;
 
 /**
- * Something that is wrong with a snapshot.
+ * A problem found in a snapshot.
  *
- * @param message one sentence that names the file and the place
+ * @param message one sentence that names the file and the location
  */
 public record Finding(Kind kind, String message) {
 
-    /** What is wrong, for programs. */
+    /** The machine-readable type of the problem. */
     public enum Kind {
-        /** The file is not a database of etcd, or its first pages are gone. */
+        /** The file is not an etcd database, or its meta pages are missing. */
         NOT_A_SNAPSHOT,
-        /** The end of the file is missing. */
+        /** The file is truncated. */
         CUT_OFF,
-        /** There is no SHA-256 at the end, so that nobody can tell whether the bytes are right. etcd refuses to restore such a file. */
+        /**
+         * The trailing SHA-256 checksum is missing, so the content cannot be verified. etcd does not restore such a
+         * file.
+         */
         NO_CHECKSUM,
-        /** The bytes are not those that the SHA-256 at the end was made of. etcd refuses to restore such a file. */
+        /** The content does not match the trailing SHA-256 checksum. etcd does not restore such a file. */
         WRONG_CHECKSUM,
-        /** Pages of the database do not fit together. */
+        /** The database's page structure is inconsistent. */
         STRUCTURE,
-        /** The revisions of a key do not follow from each other. */
+        /** The revision history of a key is inconsistent. */
         HISTORY,
         /** The operating system could not read the file. */
         UNREADABLE

@@ -2,15 +2,17 @@ package io.davit.snapshot;
 
 import java.util.BitSet;
 
-/** The pages that the database names as free. With those that its buckets use, they are all. */
+/** Checks bbolt's freelist: every page must be either free or used by a bucket. */
 final class Freelist {
 
-    /** Then the first entry is the count: a page's header has room for no more. */
+    /** If the count in the page header has this maximum value, the first entry holds the actual count. */
     private static final int MANY = 0xffff;
 
     private Freelist() {}
 
-    /** @param pages after all its buckets were gone through */
+    /**
+     * @param pages a traversal that has visited all buckets
+     */
     static void check(Pages pages) {
         if (pages.meta().freelist() == Meta.NO_FREELIST) {
             return;

@@ -2,7 +2,7 @@ package io.davit.snapshot;
 
 import io.davit.snapshot.Finding.Kind;
 
-/** Whether the writes of each key follow from each other, as etcd makes them. */
+/** Checks that the revisions and versions of each key are consistent with its previous write. */
 final class History {
 
     private final SnapshotFile file;

@@ -7,15 +7,15 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.LongConsumer;
 
 /**
- * The last version of each key, in 24 bytes a key and some room: millions fit where the keys themselves would not. Keys are told apart by 64 bits that are
- * computed anew in each process, so that nobody can choose two with the same.
+ * A hash table of each key's last version, at 24 bytes per key plus slack, so that millions of keys fit in memory. Keys
+ * are identified by a 64-bit hash that is seeded per process, which prevents crafted collisions.
  *
- * <p>Memory is bounded. When the table is full it drops half of the keys, by their hash, and leaves them to a {@linkplain #nextPass later pass} over the
- * same writes.
+ * <p>Memory is bounded: when the table is full, it drops half of the keys by hash and defers them to a {@linkplain
+ * #nextPass later pass} over the same writes.
  */
 final class KeyStates {
 
-    /** The place of keys that belong to another pass. */
+    /** The slot number returned for keys that belong to another pass. */
     static final int OTHER_PASS = -1;
 
     private static final long UNKNOWN = -1;
@@ -38,7 +38,7 @@ final class KeyStates {
     private long[] versions = unknown(INITIAL_SLOTS);
     private int size;
 
-    /** Uses a fifth of the heap at most, and twice that while it is rebuilt. */
+    /** Uses at most a fifth of the heap, and twice that while rehashing. */
     KeyStates() {
         this(Math.min(Runtime.getRuntime().maxMemory() / 5 / SLOT_BYTES, 1 << 30));
     }
@@ -47,7 +47,7 @@ final class KeyStates {
         this.maxSlots = maxSlots;
     }
 
-    /** The place of a key, until the next one is looked for; or {@link #OTHER_PASS}. */
+    /** Returns the slot of a key, which is valid until the next lookup, or {@link #OTHER_PASS}. */
     int find(byte[] key) {
         if (size > hashes.length / 4 * 3) {
             if (hashes.length * 2L <= maxSlots) {
@@ -60,7 +60,7 @@ final class KeyStates {
         return partition.contains(hash) ? find(hash) : OTHER_PASS;
     }
 
-    /** Forgets all keys and selects the next ones; false when every key has had its pass. */
+    /** Clears the table and selects the next partition; returns false if all partitions are done. */
     boolean nextPass() {
         if (remaining.isEmpty()) {
             return false;
@@ -79,7 +79,7 @@ final class KeyStates {
         return created[place];
     }
 
-    /** 0 when the key was deleted. */
+    /** Returns the key's version, or 0 if the key was deleted. */
     long version(int place) {
         return versions[place];
     }
@@ -92,7 +92,7 @@ final class KeyStates {
         versions[place] = version;
     }
 
-    /** Passes on {@link #created} of each key of this pass that is not deleted. */
+    /** Passes the {@link #created} value of each live key in this pass to the action. */
     void forEachLive(LongConsumer action) {
         for (int place = 0; place < versions.length; place++) {
             if (versions[place] > 0) {
@@ -110,7 +110,7 @@ final class KeyStates {
         return place;
     }
 
-    /** By the high bits: the low ones are the place. */
+    /** Splits the partition by the hash's high bits, because the low bits select the slot. */
     private void split() {
         long bit = Long.highestOneBit(~partition.mask());
         remaining.push(new Partition(partition.mask() | bit, partition.bits() | bit));

@@ -3,9 +3,9 @@ package io.davit.snapshot;
 import java.nio.charset.StandardCharsets;
 
 /**
- * A key as it was written at a revision. Its value stays in the file until it is asked for.
+ * A key-value pair at one revision. The value is read from the file on demand.
  *
- * @see <a href="https://etcd.io/docs/latest/learning/api/#key-value-pair">etcd's words for it</a>
+ * @see <a href="https://etcd.io/docs/latest/learning/api/#key-value-pair">etcd's key-value pair</a>
  */
 public final class KeyValue {
 
@@ -67,32 +67,32 @@ public final class KeyValue {
         return new String(key, StandardCharsets.UTF_8);
     }
 
-    /** The revision at which the key was written first since it was last deleted. */
+    /** Returns the revision at which the key was last created. */
     public long createRevision() {
         return createRevision;
     }
 
-    /** The revision at which this value was written. */
+    /** Returns the revision at which this value was written. */
     public long modRevision() {
         return modRevision;
     }
 
-    /** How often the key was written since it was created, that time included. */
+    /** Returns the number of writes to the key since its creation, including the creation. */
     public long version() {
         return version;
     }
 
-    /** The lease with which the key ends; 0 when there is none. */
+    /** Returns the ID of the attached lease, or 0 if there is none. */
     public long lease() {
         return lease;
     }
 
-    /** How many bytes the value has. */
+    /** Returns the size of the value in bytes. */
     public int valueSize() {
         return valueSize;
     }
 
-    /** Reads the value. The snapshot has to be open. */
+    /** Reads the value. The snapshot must still be open. */
     public byte[] value() {
         return file.bytes(valueAt, valueSize);
     }
@@ -101,7 +101,7 @@ public final class KeyValue {
         return key;
     }
 
-    /** Where it is in the file, about. */
+    /** Returns the approximate offset in the file. */
     long place() {
         return valueAt;
     }

@@ -3,9 +3,9 @@ package io.davit.snapshot;
 import java.time.Duration;
 
 /**
- * A lease that had been granted.
+ * An etcd lease.
  *
- * @param timeToLive how long it lasts after it was granted or kept alive
+ * @param timeToLive the lease's TTL, counted from its grant or last keep-alive
  */
 public record Lease(long id, Duration timeToLive) {
 

@@ -9,13 +9,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What the database says of itself. It does so twice, on the first two pages, so that one of them may be damaged.
+ * A bbolt meta page. The first two pages each hold one, so that the database survives the corruption of either.
  *
- * @param root the page where the names of the buckets begin
- * @param freelist the page that names free pages; {@link #NO_FREELIST} when none does, as usual with etcd
- * @param pages how many pages there are
- * @param transaction the larger one is newer
- * @param valid whether its checksum is right
+ * @param root the root page of the bucket that lists all buckets
+ * @param freelist the freelist page; {@link #NO_FREELIST} if there is none, which is usual for etcd
+ * @param pages the number of pages
+ * @param transaction the transaction ID; the meta page with the higher ID is newer
+ * @param valid whether the checksum matches
  */
 record Meta(int pageSize, long root, long freelist, long pages, long transaction, boolean valid) {
 
@@ -25,13 +25,13 @@ record Meta(int pageSize, long root, long freelist, long pages, long transaction
     private static final int VERSION = 2;
     private static final int SIZE = 64;
 
-    /** It stands at the end, and covers all before it. */
+    /** The offset of the checksum, which comes last and covers all preceding bytes. */
     private static final int CHECKSUM = SIZE - Long.BYTES;
 
     private static final int SMALLEST_PAGE = 1024;
     private static final int LARGEST_PAGE = 64 * 1024;
 
-    /** The valid one, of two the newer. */
+    /** Returns the valid meta page with the highest transaction ID. */
     static Meta newest(SnapshotFile file) {
         Meta newest = null;
         for (Meta meta : all(file)) {
@@ -49,7 +49,7 @@ record Meta(int pageSize, long root, long freelist, long pages, long transaction
         return newest;
     }
 
-    /** What is wrong with one of the two, when the other can be read. */
+    /** Returns the problem with one meta page, if only the other one is readable. */
     static Optional<Finding> damage(SnapshotFile file, Meta newest) {
         for (long at : new long[] {0, newest.pageSize}) {
             Optional<Meta> meta = at(file, at);
@@ -93,7 +93,7 @@ record Meta(int pageSize, long root, long freelist, long pages, long transaction
                 sane && file.s64(at + CHECKSUM) == fnv(file.bytes(at, CHECKSUM))));
     }
 
-    /** As it stands behind the header of its page. */
+    /** Returns the encoded form, which follows the page header. */
     byte[] bytes() {
         ByteBuffer bytes = ByteBuffer.allocate(SIZE)
                 .order(ByteOrder.LITTLE_ENDIAN)

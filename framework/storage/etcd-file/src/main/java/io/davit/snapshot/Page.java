@@ -4,11 +4,11 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
 /**
- * A page of the database: a header, a table of elements, and the keys and values that these point to.
+ * A bbolt page: a header, a table of elements, and the keys and values that they point to.
  *
- * @param start where it begins in the file
- * @param end where it ends there, with the pages that it flows over into
- * @param elements the table, 16 bytes for each
+ * @param start the offset of the page in the file
+ * @param end the end offset, including overflow pages
+ * @param elements the element table, with 16 bytes per element
  */
 record Page(long start, long end, int flags, int count, ByteBuffer elements) {
 
@@ -18,18 +18,18 @@ record Page(long start, long end, int flags, int count, ByteBuffer elements) {
     static final int META = 0x04;
     static final int FREELIST = 0x10;
 
-    /** What the table has for each key. */
+    /** The size of an element in the table. */
     static final int ELEMENT = 16;
 
-    /** Marks the elements that are buckets. */
+    /** The flag of elements that are nested buckets. */
     static final int BUCKET = 0x01;
 
-    /** The largest that bbolt writes. */
+    /** bbolt's maximum key size. */
     private static final int LARGEST_KEY = 32768;
 
     private static final int LARGEST_VALUE = Integer.MAX_VALUE - 2;
 
-    /** Reads a page of a tree. */
+    /** Reads a branch or leaf page. */
     static Page read(SnapshotFile file, long start, long end) {
         if (end - start < HEADER) {
             throw file.damaged(start, "there is no room for a page");
@@ -53,7 +53,7 @@ record Page(long start, long end, int flags, int count, ByteBuffer elements) {
         return flags == LEAF;
     }
 
-    /** The page below an element of a branch. */
+    /** Returns the ID of a branch element's child page. */
     long child(int element) {
         return elements.getLong(element * ELEMENT + 8);
     }
@@ -75,7 +75,7 @@ record Page(long start, long end, int flags, int count, ByteBuffer elements) {
         return isLeaf() ? unsigned(element * ELEMENT + 12) : 0;
     }
 
-    /** Whether the key and the value are where they can be: behind the table, and before the end. */
+    /** Returns whether the element's key and value lie between the element table and the end of the page. */
     boolean holds(int element) {
         return keySize(element) <= LARGEST_KEY
                 && valueSize(element) <= LARGEST_VALUE

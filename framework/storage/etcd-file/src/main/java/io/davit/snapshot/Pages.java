@@ -4,7 +4,7 @@ import io.davit.snapshot.Finding.Kind;
 import java.util.BitSet;
 import java.util.Optional;
 
-/** The pages of a snapshot on one way through it, on which no page is met twice. */
+/** One traversal of a snapshot's pages, in which no page may be visited twice. */
 final class Pages {
 
     private final SnapshotFile file;
@@ -24,12 +24,12 @@ final class Pages {
         return meta;
     }
 
-    /** The pages that were met, by number. */
+    /** Returns the IDs of the visited pages. */
     BitSet met() {
         return met;
     }
 
-    /** The bucket of this name; empty when there is none. */
+    /** Returns the bucket with this name, if it exists. */
     Optional<Cursor> bucket(String name) {
         Cursor buckets = buckets();
         while (buckets.next()) {
@@ -40,18 +40,20 @@ final class Pages {
         return Optional.empty();
     }
 
-    /** The names of all buckets, with the buckets. */
+    /** Returns a cursor over all top-level buckets. */
     Cursor buckets() {
         return new Cursor(this, page(meta.root(), 0));
     }
 
-    /** @param from the page that refers to it, for messages */
+    /**
+     * @param from the referring page, for error messages
+     */
     Page page(long id, long from) {
         long start = claim(id, from);
         return Page.read(file, start, start + (file.u32(start + 12) + 1) * meta.pageSize());
     }
 
-    /** Marks a page as met, with those that it flows over into, and tells where it begins. */
+    /** Marks a page and its overflow pages as visited, and returns its file offset. */
     long claim(long id, long from) {
         if (id < 2 || id >= meta.pages()) {
             throw file.damaged(from, "it refers to page " + id + ", which cannot be");
@@ -76,7 +78,9 @@ final class Pages {
         return start;
     }
 
-    /** @param last the last page that has to be there */
+    /**
+     * @param last the ID of the last page that the file must contain
+     */
     void requireWhole(long last) {
         if (last >= file.databaseSize() / meta.pageSize()) {
             throw file.wrong(

@@ -3,22 +3,23 @@ package io.davit.snapshot;
 import java.nio.ByteBuffer;
 
 /**
- * Where the database of etcd keeps a write: its keys are revisions, and what users call a key is part of the value.
+ * A key of etcd's {@code key} bucket. etcd indexes writes by revision, and stores the user's key in the value.
  *
- * @param place of the write in its transaction, from 0
- * @param deletion whether the write deleted a key
- *
+ * @param place the sub-revision: the zero-based position of the write in its transaction
+ * @param deletion whether the write is a tombstone
  * @see <a href="https://github.com/etcd-io/etcd/blob/main/server/storage/mvcc/revision.go">etcd's revisions</a>
  */
 public record RevisionKey(long revision, long place, boolean deletion) {
 
-    /** The revision, an underscore, and the place. */
+    /** The size of the main revision, an underscore, and the sub-revision. */
     private static final int SIZE = 17;
 
-    /** Follows where the write is a deletion. */
+    /** The suffix of a tombstone. */
     private static final byte DELETION = 't';
 
-    /** @throws IllegalArgumentException if it is no such key */
+    /**
+     * @throws IllegalArgumentException if the bytes are not a revision key
+     */
     public static RevisionKey read(byte[] key) {
         boolean deletion = key.length == SIZE + 1 && key[SIZE] == DELETION;
         if ((key.length != SIZE && !deletion) || key[Long.BYTES] != '_') {

@@ -10,19 +10,19 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * The bytes of a snapshot, read a few kilobytes at a time: a part of the database, and a SHA-256 behind it when the size says so. Numbers are little-endian, as
- * on every machine that etcd supports.
+ * Buffered random access to a snapshot file: the database, followed by a SHA-256 checksum if the file size indicates
+ * one. Numbers are little-endian, as on every platform that etcd supports.
  */
 final class SnapshotFile implements Closeable {
 
     static final int CHECKSUM_SIZE = 32;
 
-    /** Pages are multiples of it. */
+    /** Every page size is a multiple of this. */
     private static final int SECTOR = 512;
 
     private static final int CHUNK = 256 * 1024;
 
-    /** What is read at a time: little where it is a jump, and more and more where it goes on. */
+    /** The read size after a seek. It grows during sequential reads. */
     private static final int SMALLEST = 4 * 1024;
 
     private static final int LARGEST = 64 * 1024;
@@ -55,7 +55,7 @@ final class SnapshotFile implements Closeable {
         return size % SECTOR == CHECKSUM_SIZE;
     }
 
-    /** How long the database is, without a checksum. */
+    /** Returns the size of the database, without the checksum. */
     long databaseSize() {
         return hasChecksum() ? size - CHECKSUM_SIZE : size;
     }
@@ -90,13 +90,13 @@ final class SnapshotFile implements Closeable {
         return bytes;
     }
 
-    /** Fills the buffer with what is in the file from there on. Any thread may do so. */
+    /** Fills the buffer from the file, starting at an offset. Thread-safe. */
     void read(ByteBuffer buffer, long at) {
         try {
             long next = at;
             int limit = buffer.limit();
             while (buffer.position() < limit) {
-                // The JDK copies through a buffer as large as what is asked for.
+                // The JDK copies through a temporary buffer of the requested size.
                 buffer.limit(Math.min(limit, buffer.position() + CHUNK));
                 int read = channel.read(buffer, next);
                 if (read < 0) {
@@ -110,7 +110,9 @@ final class SnapshotFile implements Closeable {
         }
     }
 
-    /** @param problem what is wrong there, as the end of a sentence */
+    /**
+     * @param problem the problem at that offset, phrased as the end of a sentence
+     */
     DamagedException damaged(Kind kind, long at, String problem) {
         return new DamagedException(kind, path + " is damaged at byte " + at + ": " + problem);
     }
@@ -119,7 +121,9 @@ final class SnapshotFile implements Closeable {
         return damaged(Kind.STRUCTURE, at, problem);
     }
 
-    /** @param problem what is wrong with all of it, as the end of a sentence that begins with the file's name */
+    /**
+     * @param problem a problem of the whole file, phrased to follow the file name in a sentence
+     */
     DamagedException wrong(Kind kind, String problem) {
         return new DamagedException(kind, path + " " + problem);
     }
@@ -129,7 +133,7 @@ final class SnapshotFile implements Closeable {
         channel.close();
     }
 
-    /** Where in the window these bytes are. */
+    /** Returns the position of these bytes in the read buffer. */
     private int find(long at, int length) {
         long offset = at - windowStart;
         if (offset >= 0 && offset + length <= window.limit()) {

@@ -11,12 +11,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
-/** Everything that can be checked without the etcd that the snapshot is of. */
+/** Runs all integrity checks that are possible without the source etcd cluster. */
 final class Verification {
 
     private static final int CHUNK = 1024 * 1024;
 
-    /** Then nothing is to be said of a checksum. */
+    /** The problems that make a checksum finding meaningless. */
     private static final Set<Kind> WITHOUT_END = Set.of(Kind.CUT_OFF, Kind.NOT_A_SNAPSHOT);
 
     private final SnapshotFile file;
@@ -64,7 +64,7 @@ final class Verification {
 
     private static void all(Cursor bucket) {
         while (bucket.nextValue()) {
-            // The cursor checks.
+            // Advancing the cursor performs the checks.
         }
     }
 

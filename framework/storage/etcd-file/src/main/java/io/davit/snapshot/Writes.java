@@ -5,7 +5,7 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.Set;
 
-/** Goes through everything that was written to etcd and is still kept, in the order of revisions. */
+/** Iterates over all writes that etcd has retained, in revision order. */
 final class Writes {
 
     private static final String BUCKET = "key";
@@ -35,13 +35,13 @@ final class Writes {
     boolean next() {
         boolean found = cursor.nextValue();
         while (found && cursor.valueSize() == 0) {
-            // A restore that raises the revision leaves one that wrote nothing.
+            // A restore that bumps the revision leaves an entry without a value.
             found = cursor.nextValue();
         }
         return found;
     }
 
-    /** Goes to the newest at once; false when there is none. */
+    /** Moves to the latest write; returns false if there is none. */
     boolean last() {
         return cursor.last();
     }
@@ -58,7 +58,9 @@ final class Writes {
         }
     }
 
-    /** The revision before which writes that were followed by others are gone; 0 when none are. A compaction that has begun counts, too. */
+    /**
+     * Returns the compacted revision, or 0 if there is none. A compaction that has started but not finished counts too.
+     */
     static long compacted(Pages pages) {
         long compacted = 0;
         Optional<Cursor> meta = pages.bucket("meta");

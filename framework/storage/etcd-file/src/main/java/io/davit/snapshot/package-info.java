@@ -1,4 +1,4 @@
-/** Reads and writes the databases of etcd, and tells whether they are whole. */
+/** Reads, writes and verifies etcd's database files. */
 @NullMarked
 package io.davit.snapshot;
 

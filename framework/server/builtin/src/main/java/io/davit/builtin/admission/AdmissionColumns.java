@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Webhook configurations and admission policies as rows. */
+/** Table columns for webhook configurations and admission policies. */
 final class AdmissionColumns {
 
     private AdmissionColumns() {}
@@ -70,7 +70,7 @@ final class AdmissionColumns {
         return namespace.isEmpty() ? name : namespace + "/" + name;
     }
 
-    /** Upstream shows the selector as its Go value; people compare what they see, so we do too. */
+    /** Formats the selector as a Go value, so that the output matches kube-apiserver's. */
     private static String selector(JsonNode selector) {
         Map<String, String> labels = new TreeMap<>();
         selector.path("matchLabels")

@@ -3,7 +3,7 @@ package io.davit.builtin.admission;
 import io.davit.builtin.kind.BuiltInKind;
 import java.util.List;
 
-/** Webhook configurations, admission policies and their bindings. */
+/** Declares webhook configurations, admission policies and their bindings. */
 public final class AdmissionKinds {
 
     private AdmissionKinds() {}

@@ -11,14 +11,14 @@ import java.util.List;
 import java.util.Set;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Checks which requests a webhook or policy matches. */
+/** Validates the rules, selectors and conditions with which a webhook or policy matches requests. */
 final class MatchRules {
 
     private static final int MOST_CONDITIONS = 64;
 
     private MatchRules() {}
 
-    /** The resources of a policy or a binding. */
+    /** Validates the {@code matchConstraints} of a policy or the {@code matchResources} of a binding. */
     static void resources(Field match, Rules rules) {
         rules.oneOf(match.get("matchPolicy"), "Equivalent", "Exact");
         rules.labelSelector(match.get("namespaceSelector"));
@@ -129,7 +129,9 @@ final class MatchRules {
         }
     }
 
-    /** @param expressions of which the names are known that conditions may use */
+    /**
+     * @param expressions compiles the conditions, with the CEL variables that they may use
+     */
     static void conditions(Field conditions, PolicyExpressions expressions, Rules rules) {
         if (conditions.size() > MOST_CONDITIONS) {
             rules.errors().tooMany(conditions.path(), conditions.size(), MOST_CONDITIONS);
@@ -153,7 +155,7 @@ final class MatchRules {
         }
     }
 
-    /** Reports why an expression does not compile. */
+    /** Reports the compile error of an expression, if there is one. */
     static void check(Field at, String shown, PolicyExpression compiled, Rules rules) {
         if (compiled instanceof PolicyExpression.Refused(String why, boolean internal)) {
             if (internal) {

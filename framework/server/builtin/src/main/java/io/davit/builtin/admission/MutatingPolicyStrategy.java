@@ -6,7 +6,7 @@ import io.davit.model.error.FieldErrors;
 import io.davit.policy.PolicyExpressions;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Mutating admission policies. */
+/** Defaults and validation for MutatingAdmissionPolicies. */
 final class MutatingPolicyStrategy extends PolicyStrategy {
 
     MutatingPolicyStrategy() {

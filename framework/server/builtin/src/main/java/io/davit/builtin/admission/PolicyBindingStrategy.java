@@ -10,7 +10,7 @@ import java.util.HashSet;
 import java.util.Set;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Bindings of admission policies: where a policy holds, and with which parameters. */
+/** Defaults and validation for the bindings of admission policies. */
 final class PolicyBindingStrategy extends KindStrategy {
 
     private static final String ONE = "name and selector are mutually exclusive";

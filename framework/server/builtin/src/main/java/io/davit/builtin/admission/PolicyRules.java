@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Rules and defaults of both validating and mutating admission policies. */
+/** Defaults and validation shared by validating and mutating admission policies. */
 final class PolicyRules {
 
     static final String NO_EXPRESSION = "expression is not specified";
@@ -25,10 +25,10 @@ final class PolicyRules {
     }
 
     /**
-     * Checks what comes before a policy's own expressions.
+     * Validates the fields that both policy kinds have.
      *
-     * @param expressions learns the variables
-     * @param old the spec before, whose match conditions are not looked at again; absent for a new policy
+     * @param expressions receives the declarations of the policy's variables
+     * @param old the previous spec, whose unchanged match conditions are not revalidated; absent on create
      */
     static void check(Field spec, Field old, PolicyExpressions expressions, Rules rules) {
         rules.oneOf(spec.get("failurePolicy"), "Fail", "Ignore");

@@ -8,7 +8,7 @@ import io.davit.model.json.Json;
 import io.davit.model.name.Names;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The common base of validating and mutating admission policies. */
+/** The base class of the strategies for validating and mutating admission policies. */
 abstract class PolicyStrategy extends KindStrategy {
 
     PolicyStrategy(Trait... traits) {

@@ -13,7 +13,7 @@ import java.util.Set;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Validating admission policies. */
+/** Defaults and validation for ValidatingAdmissionPolicies. */
 final class ValidatingPolicyStrategy extends PolicyStrategy {
 
     private static final String NOTHING = "validations or auditAnnotations must contain at least one item";
@@ -56,7 +56,9 @@ final class ValidatingPolicyStrategy extends PolicyStrategy {
         }
     }
 
-    /** In upstream's form of a list that no document has: the names of its fields are not those of JSON. */
+    /**
+     * Formats audit annotations for error messages as kube-apiserver does, with Go field names instead of JSON names.
+     */
     private static ArrayNode shown(Field annotations) {
         ArrayNode shown = Json.array();
         for (Field annotation : annotations.items()) {

@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Configurations of webhooks. */
+/** Defaults and validation for MutatingWebhookConfigurations and ValidatingWebhookConfigurations. */
 final class WebhookConfigurationStrategy extends KindStrategy {
 
     private static final List<String> REVIEWS = List.of("v1", "v1beta1");
@@ -55,7 +55,7 @@ final class WebhookConfigurationStrategy extends KindStrategy {
         validate(object, true, errors);
     }
 
-    /** Match conditions that were there before are not looked at again. */
+    /** Validates an update, skipping match conditions that are unchanged. */
     @Override
     public void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
         validate(object, !sameConditions(Field.of(object), Field.of(old)), errors);

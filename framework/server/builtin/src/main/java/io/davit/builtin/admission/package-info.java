@@ -1,4 +1,4 @@
-/** The rules of webhooks and policies that take part in admission. */
+/** Strategies for admission webhook configurations and admission policies. */
 @NullMarked
 package io.davit.builtin.admission;
 

@@ -6,7 +6,7 @@ import io.davit.kinds.table.TablePrinter;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** APIServices as rows. */
+/** Table columns for APIServices. */
 final class ApiServiceColumns {
 
     private ApiServiceColumns() {}

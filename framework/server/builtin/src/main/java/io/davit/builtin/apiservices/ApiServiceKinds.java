@@ -4,7 +4,7 @@ import io.davit.builtin.kind.BuiltInKind;
 import java.time.Clock;
 import java.util.List;
 
-/** APIServices. */
+/** Declares the APIService kind. */
 public final class ApiServiceKinds {
 
     private ApiServiceKinds() {}

@@ -15,7 +15,7 @@ import java.util.Base64;
 import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
-/** API services: versions of groups, served here or by a service of the cluster. */
+/** Defaults and validation for APIServices, which are either local or backed by a Service. */
 public final class ApiServiceStrategy extends KindStrategy {
 
     private static final int HIGHEST_GROUP = 20_000;

@@ -5,7 +5,7 @@ import io.davit.builtin.rules.Rules;
 import io.davit.model.name.Names;
 import io.davit.model.text.WebhookUrl;
 
-/** Checks the {@code clientConfig} of a webhook: how the API server reaches it. */
+/** Validates the {@code clientConfig} of a webhook. */
 public final class WebhookClientRules {
 
     private WebhookClientRules() {}
@@ -19,7 +19,7 @@ public final class WebhookClientRules {
         } else if (url.isPresent()) {
             WebhookUrl.check(url.path(), url.text(), rules.errors());
         } else {
-            // Upstream mixes the two up.
+            // Kubernetes swaps the paths of these two errors.
             if (service.get("namespace").isZero()) {
                 rules.required(service.get("name"));
             }
@@ -48,7 +48,7 @@ public final class WebhookClientRules {
         if (!text.startsWith("/")) {
             rules.invalid(path, "must start with a '/'");
         }
-        // Upstream cuts the first byte off, be it a slash or a part of a letter.
+        // Kubernetes drops the first byte, even if it is part of a multi-byte character and not a slash.
         String rest = text.charAt(0) < 0x80 ? text.substring(1) : "\uFFFD" + text.substring(1);
         String[] segments = (rest.endsWith("/") ? rest.substring(0, rest.length() - 1) : rest).split("/", -1);
         for (int i = 0; i < segments.length; i++) {

@@ -1,4 +1,4 @@
-/** The rules of API services, and of how clients of webhooks are reached. */
+/** The strategy for APIServices, and validation of webhook client configurations. */
 @NullMarked
 package io.davit.builtin.apiservices;
 

@@ -10,7 +10,7 @@ import java.util.List;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Rows of horizontal pod autoscalers: each metric's present value beside its target. */
+/** Table columns for HorizontalPodAutoscalers, with each metric's current value and target. */
 final class AutoscalerColumns {
 
     private AutoscalerColumns() {}
@@ -41,7 +41,7 @@ final class AutoscalerColumns {
         return all.isEmpty() ? Read.NONE : Read.some(all, 2, ", ");
     }
 
-    /** The metrics; of an object in autoscaling/v1, the one that version knows. */
+    /** Returns the metrics. For an {@code autoscaling/v1} object, that is its single CPU metric. */
     private static JsonNode metrics(ObjectNode autoscaler, String part, String field, String oldField) {
         JsonNode metrics = Read.at(autoscaler, part, field);
         JsonNode old = Read.at(autoscaler, part, oldField);

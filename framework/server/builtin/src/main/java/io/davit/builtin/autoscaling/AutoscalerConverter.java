@@ -121,7 +121,7 @@ public final class AutoscalerConverter implements Converter {
         }
     }
 
-    /** A metric that targets a percentage of the requested CPU. */
+    /** Creates a metric that targets a percentage of the requested CPU. */
     static ObjectNode cpu(int percent) {
         ObjectNode target = Json.object().put("type", "Utilization").put("averageUtilization", percent);
         ObjectNode resource = Json.object().put("name", "cpu");
@@ -142,7 +142,7 @@ public final class AutoscalerConverter implements Converter {
         }
     }
 
-    /** What an annotation holds; an unreadable one holds nothing. */
+    /** Parses the JSON in an annotation; returns null if it is malformed. */
     private static @Nullable JsonNode parsed(Field annotation) {
         if (annotation.isZero()) {
             return null;
@@ -150,7 +150,7 @@ public final class AutoscalerConverter implements Converter {
         try {
             return Json.parse(annotation.text());
         } catch (JacksonException e) {
-            // Whoever wrote it by hand wrote it wrong, and the API does not say so.
+            // Kubernetes silently ignores a malformed annotation.
             return null;
         }
     }

@@ -7,7 +7,7 @@ import java.util.List;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Defaults of an autoscaler's spec. */
+/** Sets the defaults of a HorizontalPodAutoscaler's spec. */
 final class AutoscalerDefaults {
 
     private AutoscalerDefaults() {}

@@ -9,7 +9,7 @@ import io.davit.model.name.Names;
 import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
-/** HorizontalPodAutoscalers, in the form of {@code autoscaling/v2}. */
+/** Defaults and validation for HorizontalPodAutoscalers, as {@code autoscaling/v2} objects. */
 final class AutoscalerStrategy extends KindStrategy {
 
     AutoscalerStrategy() {
@@ -92,7 +92,7 @@ final class AutoscalerStrategy extends KindStrategy {
         rules.neededText(reference.get("name"), Names::pathSegment);
     }
 
-    /** Only replication controllers are of the group without a name. */
+    /** Validates the target's API version. Only a ReplicationController may be in the core group. */
     private static void apiVersion(Field target, Rules rules) {
         Field version = target.get("apiVersion");
         int slashes = version.text().length() - version.text().replace("/", "").length();

@@ -3,7 +3,7 @@ package io.davit.builtin.autoscaling;
 import io.davit.builtin.kind.BuiltInKind;
 import java.util.List;
 
-/** HorizontalPodAutoscalers, in both versions. */
+/** Declares HorizontalPodAutoscaler in v1 and v2. */
 public final class AutoscalingKinds {
 
     private AutoscalingKinds() {}

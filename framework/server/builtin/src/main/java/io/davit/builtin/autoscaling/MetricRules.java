@@ -7,7 +7,7 @@ import io.davit.model.name.Names;
 import java.util.List;
 import java.util.Locale;
 
-/** Checks the metrics of a HorizontalPodAutoscaler. */
+/** Validates the metrics of a HorizontalPodAutoscaler. */
 final class MetricRules {
 
     private static final String[] TYPES = {"ContainerResource", "External", "Object", "Pods", "Resource"};

@@ -22,12 +22,12 @@ final class V1Metrics {
         return whole;
     }
 
-    /** A metric of the spec: its fields begin with {@code target}. */
+    /** Converts a metric in the spec, whose v1 field names start with {@code target}. */
     static ObjectNode ofMetric(ObjectNode metric) {
         return flat(metric, "target", false);
     }
 
-    /** A metric of the status: its fields begin with {@code current}, and what is unknown is 0. */
+    /** Converts a metric in the status, whose v1 field names start with {@code current}. Unknown values become 0. */
     static ObjectNode ofStatus(ObjectNode metric) {
         return flat(metric, "current", true);
     }
@@ -142,7 +142,7 @@ final class V1Metrics {
         }
     }
 
-    /** Collects fields in their order. */
+    /** Builds a flat JSON object, preserving field order. */
     private static final class Flat {
 
         private final ObjectNode object = Json.object();

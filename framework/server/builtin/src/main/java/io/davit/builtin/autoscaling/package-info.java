@@ -1,4 +1,4 @@
-/** The rules of horizontal pod autoscalers, and how they look in both of their versions. */
+/** The strategy for HorizontalPodAutoscalers, and conversion between their versions. */
 @NullMarked
 package io.davit.builtin.autoscaling;
 

@@ -3,7 +3,7 @@ package io.davit.builtin.batch;
 import io.davit.builtin.kind.BuiltInKind;
 import java.util.List;
 
-/** Jobs and CronJobs. */
+/** Declares Job and CronJob. */
 public final class BatchKinds {
 
     private BatchKinds() {}

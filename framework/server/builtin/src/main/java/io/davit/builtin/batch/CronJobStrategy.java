@@ -20,13 +20,13 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * CronJobs.
+ * Defaults and validation for CronJobs.
  *
  * @see <a href="https://kubernetes.io/docs/concepts/workloads/controllers/cron-jobs/">CronJob</a>
  */
 final class CronJobStrategy extends KindStrategy {
 
-    /** A job's name is the cron job's with the minute behind it. */
+    /** Leaves room for the timestamp that the controller appends to form Job names. */
     private static final int NAME_MAX = 52;
 
     private static final Pattern ZONE_PART = Pattern.compile("[A-Za-z.\\-_0-9+]{1,14}");

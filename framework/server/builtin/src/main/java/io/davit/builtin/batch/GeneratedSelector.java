@@ -39,7 +39,7 @@ final class GeneratedSelector {
         boolean follows = own == null || own.isEmpty() || Same.same(own, template.get("labels"));
         ObjectNode labels = Fill.object(template, "labels");
         expected(job).forEach((key, value) -> Fill.pointer(labels, key, value));
-        // A name that is no label is told of where the template has it, once.
+        // A name that is not a valid label value is reported only once, for the template.
         if (follows && Labels.value(Meta.of(job).name()).isEmpty()) {
             Meta.of(job).node().set("labels", labels.deepCopy());
         }
@@ -50,7 +50,7 @@ final class GeneratedSelector {
         template.set("labels", sorted(labels));
     }
 
-    /** Whether a job has no labels but those that were generated for its template. */
+    /** Returns whether a Job has only the labels that were generated for its template. */
     static boolean isFollowed(ObjectNode job) {
         JsonNode labels = job.path("metadata").path("labels");
         return labels.has(UID)
@@ -58,7 +58,7 @@ final class GeneratedSelector {
                         job.path("spec").path("template").path("metadata").path("labels"));
     }
 
-    /** Messages show maps in the order of their keys. */
+    /** Sorts a map by key, as error messages show it. */
     private static ObjectNode sorted(ObjectNode map) {
         TreeMap<String, JsonNode> entries = new TreeMap<>();
         map.properties().forEach(entry -> entries.put(entry.getKey(), entry.getValue()));
@@ -97,7 +97,7 @@ final class GeneratedSelector {
                 rules.invalid(selector, "`selector` not auto-generated");
             }
         } catch (ApiException notValid) {
-            // The selector's own check tells of it.
+            // Selector validation reports this error.
             return;
         }
     }

@@ -4,10 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Ranges of pod indexes, such as {@code 1,3-5,7}.
+ * Ranges of completion indexes, such as {@code 1,3-5,7}.
  *
- * @param total how many there are; 0 when there is a problem
- * @param problem what is wrong with the text, or empty
+ * @param total the number of indexes; 0 if the string is invalid
+ * @param problem the parse error; empty if the string is valid
  */
 record IndexRanges(List<Interval> intervals, long total, String problem) {
 
@@ -41,7 +41,7 @@ record IndexRanges(List<Interval> intervals, long total, String problem) {
         return new IndexRanges(all, total, "");
     }
 
-    /** The first index that is in both; -1 when there is none. */
+    /** Returns the first index that both contain, or -1 if there is none. */
     long overlap(IndexRanges other) {
         for (Interval a : intervals) {
             for (Interval b : other.intervals) {

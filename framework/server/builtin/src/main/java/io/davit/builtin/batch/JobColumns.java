@@ -11,7 +11,7 @@ import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.databind.node.StringNode;
 
-/** Jobs and CronJobs as rows. */
+/** Table columns for Jobs and CronJobs. */
 final class JobColumns {
 
     private JobColumns() {}

@@ -6,7 +6,7 @@ import io.davit.model.meta.Meta;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** What is filled in for jobs. */
+/** Sets the defaults of Jobs. */
 final class JobDefaults {
 
     private JobDefaults() {}
@@ -26,7 +26,7 @@ final class JobDefaults {
         template(spec);
     }
 
-    /** What a template of jobs gets too: the rest comes when a job is made from it. */
+    /** Sets the defaults that also apply to a Job template. The others are set when a Job is created from it. */
     static void template(ObjectNode spec) {
         for (ObjectNode rule : Fill.objects(spec.path("podFailurePolicy"), "rules")) {
             Fill.objects(rule, "onPodConditions").forEach(pattern -> Fill.text(pattern, "status", "True"));
@@ -34,7 +34,7 @@ final class JobDefaults {
         PodSpecDefaults.apply(Fill.object(Fill.object(spec, "template"), "spec"));
     }
 
-    /** A job without labels takes its template's. */
+    /** Copies the pod template's labels to a Job that has none. */
     static void labels(ObjectNode job, ObjectNode spec) {
         JsonNode labels = spec.path("template").path("metadata").path("labels");
         if (labels.isObject() && !labels.isEmpty() && Meta.of(job).labels().isEmpty()) {

@@ -8,9 +8,10 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Checks {@code podFailurePolicy} and {@code successPolicy} of a Job.
+ * Validates the {@code podFailurePolicy} and {@code successPolicy} of a Job.
  *
- * @see <a href="https://kubernetes.io/docs/concepts/workloads/controllers/job/#pod-failure-policy">Pod failure policy</a>
+ * @see <a href="https://kubernetes.io/docs/concepts/workloads/controllers/job/#pod-failure-policy">Pod failure
+ *     policy</a>
  */
 final class JobPolicyRules {
 

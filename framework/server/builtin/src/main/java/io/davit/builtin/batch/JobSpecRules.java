@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
- * The spec of a job, alone or in a cron job.
+ * Validates the spec of a Job, or of a CronJob's Job template.
  *
  * @see <a href="https://kubernetes.io/docs/concepts/workloads/controllers/job/">Jobs</a>
  */
@@ -27,7 +27,7 @@ final class JobSpecRules {
 
     private JobSpecRules() {}
 
-    /** The spec of a job: its selector is there and matches its template. */
+    /** Validates the spec of a Job, which must have a selector that matches its template. */
     static void check(Field spec, Rules rules) {
         checkWithoutSelector(spec, rules);
         Field selector = spec.get("selector");
@@ -44,7 +44,7 @@ final class JobSpecRules {
                 rules.invalid(labels, "`selector` does not match template `labels`");
             }
         } catch (ApiException notValid) {
-            // Told of above, word by word.
+            // The individual errors were reported above.
             return;
         }
     }

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Jobs. */
+/** Defaults, validation and deletion behavior for Jobs. */
 final class JobStrategy extends KindStrategy implements CompletedByUpdate, DeletionRules {
 
     JobStrategy() {
@@ -44,7 +44,7 @@ final class JobStrategy extends KindStrategy implements CompletedByUpdate, Delet
         AlphaFields.dropFromTemplate(job, old);
     }
 
-    /** Whether the job's labels were generated from its template. */
+    /** Returns whether the Job's labels were generated from its template. */
     @Override
     public boolean isCompletedByFirstUpdate(ObjectNode created) {
         return GeneratedSelector.isFollowed(created);
@@ -74,7 +74,7 @@ final class JobStrategy extends KindStrategy implements CompletedByUpdate, Delet
         }
     }
 
-    /** The spec is looked at twice, as the API does: problems of it come twice. */
+    /** Validates the spec twice and reports its errors twice, as kube-apiserver does. */
     @Override
     public void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
         Rules rules = Rules.into(errors);
@@ -101,7 +101,7 @@ final class JobStrategy extends KindStrategy implements CompletedByUpdate, Delet
         }
     }
 
-    /** Indexed jobs may grow and shrink, with as many pods at a time as indexes. */
+    /** Allows {@code completions} to change only for an Indexed Job, and only together with {@code parallelism}. */
     private static void completions(Field spec, Field before, Rules rules) {
         Field now = spec.get("completions");
         if (!spec.get("completionMode").is("Indexed")) {
@@ -113,7 +113,10 @@ final class JobStrategy extends KindStrategy implements CompletedByUpdate, Delet
         }
     }
 
-    /** While a job waits to be started, its pods may be told where to run and what they get. */
+    /**
+     * Validates a template update. Scheduling directives and resources may change while the Job is suspended and has
+     * not started.
+     */
     private static void template(Field template, Field old, Rules rules) {
         Field before = old.get("spec").get("template");
         boolean waits = old.get("spec").get("suspend").isTrue()

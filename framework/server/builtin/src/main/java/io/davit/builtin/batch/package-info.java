@@ -1,4 +1,4 @@
-/** Jobs that run to their end, once or by the clock: their defaults, their rules, and what may change. */
+/** Strategies for Jobs and CronJobs. */
 @NullMarked
 package io.davit.builtin.batch;
 

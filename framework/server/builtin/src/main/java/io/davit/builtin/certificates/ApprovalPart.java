@@ -8,7 +8,7 @@ import io.davit.model.error.FieldErrors;
 import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Writes through {@code approval}: the conditions that approve or deny, and nothing else. */
+/** The strategy for the {@code approval} subresource, which changes only the approval conditions. */
 record ApprovalPart(CertificateRequestStrategy main) implements Strategy {
 
     @Override

@@ -7,7 +7,7 @@ import io.davit.kinds.table.TablePrinter;
 import java.time.Duration;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Certificate signing requests as rows. */
+/** Table columns for CertificateSigningRequests. */
 final class CertificateColumns {
 
     private CertificateColumns() {}

@@ -12,7 +12,10 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Checks the conditions of a CertificateSigningRequest. Approved and Denied can only be set once, and only through {@code approval}. */
+/**
+ * Validates the conditions of a CertificateSigningRequest. Approved and Denied can be set only once, and only through
+ * {@code approval}.
+ */
 final class CertificateConditions {
 
     private static final List<String> DECISIONS = List.of("Approved", "Denied");

@@ -4,7 +4,7 @@ import io.davit.builtin.kind.BuiltInKind;
 import java.time.Clock;
 import java.util.List;
 
-/** CertificateSigningRequests. */
+/** Declares CertificateSigningRequest. */
 public final class CertificateKinds {
 
     private CertificateKinds() {}

@@ -4,7 +4,7 @@ import io.davit.model.json.Json;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 
-/** Checks the PEM text in {@code spec.request}, which is Base64-encoded because the field holds bytes. */
+/** Validates {@code spec.request}, a Base64-encoded PEM certificate request. */
 final class CertificateRequest {
 
     private static final String REQUEST = "CERTIFICATE REQUEST";
@@ -21,7 +21,7 @@ final class CertificateRequest {
         return isSequence(der) ? "" : "asn1: structure error: a certificate request is a sequence";
     }
 
-    /** The content of the request; nothing when there is none. */
+    /** Returns the DER bytes of the request; empty if there are none. */
     static byte[] der(String request) {
         String pem = text(request);
         return blockType(pem).equals(REQUEST) ? content(pem, REQUEST) : new byte[0];
@@ -40,7 +40,7 @@ final class CertificateRequest {
         return new String(Base64.getDecoder().decode(bytes), StandardCharsets.UTF_8);
     }
 
-    /** The type of the first block; empty when there is none. */
+    /** Returns the type of the first PEM block; empty if there is none. */
     private static String blockType(String pem) {
         int begin = pem.indexOf("-----BEGIN ");
         int end = begin < 0 ? -1 : pem.indexOf("-----", begin + 11);

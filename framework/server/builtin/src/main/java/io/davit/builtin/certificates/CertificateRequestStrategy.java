@@ -14,10 +14,11 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Certificate signing requests: never changed, only approved or denied, and then signed.
+ * Validation for CertificateSigningRequests, whose spec is immutable: they can only be approved or denied, and then
+ * signed.
  *
- * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/certificate-signing-requests/">Certificate Signing
- *     Requests</a>
+ * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/certificate-signing-requests/">Certificate
+ *     Signing Requests</a>
  */
 public final class CertificateRequestStrategy extends KindStrategy {
 

@@ -15,9 +15,10 @@ public final class CertificateSubject {
     private CertificateSubject() {}
 
     /**
-     * The organizations in the subject of a request, which Kubernetes takes for groups; none when it cannot be read.
+     * Returns the organizations in a request's subject, which Kubernetes treats as groups; empty if the request is
+     * malformed.
      *
-     * @param request the field of the API: PEM, in Base64 once more
+     * @param request the value of {@code spec.request}: Base64-encoded PEM
      * @see <a href="https://www.rfc-editor.org/rfc/rfc2986">RFC 2986</a>
      */
     public static List<String> organizations(String request) {
@@ -28,7 +29,7 @@ public final class CertificateSubject {
         }
     }
 
-    /** Of the request, its information, and in that the version and then the subject. */
+    /** Extracts the subject, which follows the version in {@code CertificationRequestInfo}. */
     private static X500Principal subject(byte[] der) {
         ByteBuffer information = content(content(ByteBuffer.wrap(der)));
         content(information);
@@ -42,7 +43,7 @@ public final class CertificateSubject {
         return new X500Principal(encoded);
     }
 
-    /** The content of the next element, which is skipped. */
+    /** Returns the content of the next DER element, and advances past it. */
     private static ByteBuffer content(ByteBuffer elements) {
         elements.get();
         int length = elements.get() & 0xff;

@@ -1,4 +1,4 @@
-/** The rules of requests for certificates. */
+/** Strategies for CertificateSigningRequests. */
 @NullMarked
 package io.davit.builtin.certificates;
 

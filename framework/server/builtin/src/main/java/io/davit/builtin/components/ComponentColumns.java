@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** ComponentStatuses as rows. */
+/** Table columns for ComponentStatuses. */
 final class ComponentColumns {
 
     private ComponentColumns() {}

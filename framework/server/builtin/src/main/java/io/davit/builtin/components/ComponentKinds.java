@@ -3,7 +3,7 @@ package io.davit.builtin.components;
 import io.davit.builtin.kind.BuiltInKind;
 import java.util.List;
 
-/** ComponentStatuses. */
+/** Declares ComponentStatus. */
 public final class ComponentKinds {
 
     private ComponentKinds() {}

@@ -1,4 +1,4 @@
-/** The parts of the control plane, as the API tells of them. */
+/** The ComponentStatus kind, which reports the health of control plane components. */
 @NullMarked
 package io.davit.builtin.components;
 

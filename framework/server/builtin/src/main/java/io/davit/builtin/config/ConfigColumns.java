@@ -4,7 +4,7 @@ import io.davit.kinds.table.Columns;
 import io.davit.kinds.table.Read;
 import io.davit.kinds.table.TablePrinter;
 
-/** ConfigMaps and Secrets as rows. */
+/** Table columns for ConfigMaps and Secrets. */
 final class ConfigColumns {
 
     private ConfigColumns() {}

@@ -3,7 +3,7 @@ package io.davit.builtin.config;
 import io.davit.builtin.kind.BuiltInKind;
 import java.util.List;
 
-/** ConfigMaps and Secrets. */
+/** Declares ConfigMap and Secret. */
 public final class ConfigKinds {
 
     private ConfigKinds() {}

@@ -8,7 +8,7 @@ import io.davit.model.error.FieldPath;
 import io.davit.model.name.Names;
 import tools.jackson.databind.node.ObjectNode;
 
-/** ConfigMaps. */
+/** Validation for ConfigMaps. */
 final class ConfigMapStrategy extends KindStrategy {
 
     ConfigMapStrategy() {

@@ -6,10 +6,10 @@ import io.davit.model.name.Names;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 
-/** Checks the keys and the total size of the data in ConfigMaps and Secrets. */
+/** Validates the keys and the total size of the data in ConfigMaps and Secrets. */
 final class DataRules {
 
-    /** The most bytes that the values of one object may have together. */
+    /** The maximum total size of an object's values, in bytes. */
     static final int MOST_BYTES = 1024 * 1024;
 
     private DataRules() {}

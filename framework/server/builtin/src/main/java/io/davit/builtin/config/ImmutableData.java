@@ -4,14 +4,14 @@ import io.davit.builtin.rules.Field;
 import io.davit.builtin.rules.Rules;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The rule that ConfigMaps and Secrets marked {@code immutable} keep their data and the mark. */
+/** Enforces {@code immutable} on ConfigMaps and Secrets: neither the data nor the flag may change. */
 final class ImmutableData {
 
     private static final String IMMUTABLE = "field is immutable when `immutable` is set";
 
     private ImmutableData() {}
 
-    /** Rejects changes of an object that is marked {@code immutable}. */
+    /** Rejects changes to an object that is marked {@code immutable}. */
     static void check(ObjectNode object, ObjectNode old, Rules rules, String... fields) {
         if (!Field.of(old).get("immutable").isTrue()) {
             return;

@@ -13,7 +13,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Secrets: every known type needs its keys, and the type stays. */
+/** Defaults and validation for Secrets. Each built-in type requires certain keys, and the type is immutable. */
 final class SecretStrategy extends KindStrategy {
 
     private static final String ACCOUNT = "kubernetes.io/service-account.name";

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Warns when a TLS certificate and its key cannot be loaded as a pair, in the words of Go's TLS package. */
+/** Warns if a TLS certificate and key do not form a valid pair, with the messages of Go's {@code crypto/tls}. */
 final class TlsPair {
 
     private static final Pattern BLOCK =
@@ -14,7 +14,7 @@ final class TlsPair {
 
     private TlsPair() {}
 
-    /** At most one text. */
+    /** Returns at most one warning. */
     static List<String> problem(byte[] certificate, byte[] key) {
         List<String> inCertificate = blocks(certificate);
         if (!inCertificate.contains("CERTIFICATE")) {

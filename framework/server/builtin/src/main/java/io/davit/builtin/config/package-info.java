@@ -1,4 +1,4 @@
-/** The rules of ConfigMaps and Secrets. */
+/** Strategies for ConfigMaps and Secrets. */
 @NullMarked
 package io.davit.builtin.config;
 

@@ -3,7 +3,7 @@ package io.davit.builtin.coordination;
 import io.davit.builtin.kind.BuiltInKind;
 import java.util.List;
 
-/** Leases. */
+/** Declares Lease. */
 public final class CoordinationKinds {
 
     private CoordinationKinds() {}

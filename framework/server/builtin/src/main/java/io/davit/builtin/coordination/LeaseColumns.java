@@ -4,7 +4,7 @@ import io.davit.kinds.table.Columns;
 import io.davit.kinds.table.Read;
 import io.davit.kinds.table.TablePrinter;
 
-/** Leases as rows. */
+/** Table columns for Leases. */
 final class LeaseColumns {
 
     private LeaseColumns() {}

@@ -9,7 +9,7 @@ import io.davit.model.name.Names;
 import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Leases: who holds something, for how long. */
+/** Validation for Leases. */
 public final class LeaseStrategy extends KindStrategy {
 
     LeaseStrategy() {
@@ -26,7 +26,7 @@ public final class LeaseStrategy extends KindStrategy {
         dropCoordinated(object);
     }
 
-    /** Coordinated leader election is not switched on. */
+    /** Drops the fields of coordinated leader election, which is disabled. */
     private static void dropCoordinated(ObjectNode object) {
         Fill.object(object, "spec").remove(List.of("strategy", "preferredHolder"));
     }

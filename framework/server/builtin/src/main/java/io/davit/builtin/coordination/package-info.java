@@ -1,4 +1,4 @@
-/** The rules of leases. */
+/** The strategy for Leases. */
 @NullMarked
 package io.davit.builtin.coordination;
 

@@ -3,7 +3,7 @@ package io.davit.builtin.definitions;
 import io.davit.builtin.kind.BuiltInKind;
 import java.util.List;
 
-/** CustomResourceDefinitions, whose rules come with the registry that keeps them. */
+/** Declares CustomResourceDefinition. Its strategy is in the registry module. */
 public final class DefinitionKinds {
 
     private DefinitionKinds() {}

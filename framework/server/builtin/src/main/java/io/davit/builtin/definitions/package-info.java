@@ -1,4 +1,4 @@
-/** The definitions of custom resources. */
+/** The CustomResourceDefinition kind. */
 @NullMarked
 package io.davit.builtin.definitions;
 

@@ -5,7 +5,7 @@ import io.davit.builtin.rules.Rules;
 import io.davit.model.quantity.Quantity;
 import java.util.List;
 
-/** Checks {@code requestPolicy} of a device's capacity: how much of it one claim may consume. */
+/** Validates the {@code requestPolicy} of a device capacity, which limits how much one ResourceClaim may consume. */
 final class CapacityRules {
 
     private static final int MOST_VALUES = 10;

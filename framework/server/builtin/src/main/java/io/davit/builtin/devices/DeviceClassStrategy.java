@@ -8,7 +8,7 @@ import io.davit.model.error.FieldErrors;
 import io.davit.model.name.Names;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Classes of devices. */
+/** Validation for DeviceClasses. */
 final class DeviceClassStrategy extends KindStrategy {
 
     private static final int MOST_CONFIGURATIONS = 32;

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Devices and claims to them as rows. */
+/** Table columns for the Dynamic Resource Allocation kinds. */
 final class DeviceColumns {
 
     private DeviceColumns() {}

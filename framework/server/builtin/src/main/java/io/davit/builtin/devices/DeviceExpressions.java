@@ -7,9 +7,10 @@ import io.davit.cel.Compiler;
 import io.davit.cel.DeviceFacts;
 
 /**
- * CEL expressions that select devices by their attributes and capacity.
+ * Validates the CEL expressions that select devices by attributes and capacity.
  *
- * @see <a href="https://kubernetes.io/docs/concepts/scheduling-eviction/dynamic-resource-allocation/">Dynamic resource allocation</a>
+ * @see <a href="https://kubernetes.io/docs/concepts/scheduling-eviction/dynamic-resource-allocation/">Dynamic resource
+ *     allocation</a>
  */
 final class DeviceExpressions {
 
@@ -17,7 +18,7 @@ final class DeviceExpressions {
 
     private DeviceExpressions() {}
 
-    /** It must be true or false, or an attribute of which that is not known before, and not cost too much. */
+    /** Checks that the expression has a boolean or dynamic type, and stays within the cost limit. */
     static void check(Field expression, Rules rules) {
         switch (Compiler.compile(expression.text(), DeviceFacts.DECLARATIONS, DeviceFacts.RESULTS)) {
             case Compilation.Compiled compiled -> {

@@ -5,7 +5,7 @@ import io.davit.kinds.table.TablePrinters;
 import java.time.Clock;
 import java.util.List;
 
-/** Devices, the claims to them and their classes. */
+/** Declares the Dynamic Resource Allocation kinds. */
 public final class DeviceKinds {
 
     private DeviceKinds() {}

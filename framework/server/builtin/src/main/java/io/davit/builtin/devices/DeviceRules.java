@@ -12,7 +12,7 @@ import java.util.Set;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.StringNode;
 
-/** Rules shared by DeviceClasses, ResourceClaims and ResourceSlices. */
+/** Validation shared by DeviceClasses, ResourceClaims and ResourceSlices. */
 final class DeviceRules {
 
     private static final int MOST_CONDITIONS = 4;
@@ -36,7 +36,7 @@ final class DeviceRules {
         }
     }
 
-    /** What is too long is not even compiled. */
+    /** Validates a CEL expression. One that is too long is not compiled. */
     private static void expression(Field expression, Rules rules) {
         if (expression.text().length() > LONGEST_EXPRESSION) {
             rules.tooLong(expression, LONGEST_EXPRESSION);
@@ -84,12 +84,12 @@ final class DeviceRules {
         }
     }
 
-    /** The terms of a node selector, as messages show them. */
+    /** Formats node selector terms for error messages. */
     static JsonNode terms(Field terms) {
         return Shown.listOf("NodeSelectorTerm", terms.value());
     }
 
-    /** A domain and an identifier. */
+    /** Validates a fully qualified name: a domain and an identifier. */
     static void fullName(Field name, Rules rules) {
         qualifiedName(name.text(), name.path(), rules);
         if (name.text().indexOf('/') < 0) {
@@ -97,7 +97,7 @@ final class DeviceRules {
         }
     }
 
-    /** An identifier, perhaps in a domain. A name with more than one slash is let through, as it always was. */
+    /** Validates an identifier with an optional domain. Like Kubernetes, it accepts names with more than one slash. */
     static void qualifiedName(String name, FieldPath path, Rules rules) {
         String[] parts = name.split("/", -1);
         if (parts.length == 1) {

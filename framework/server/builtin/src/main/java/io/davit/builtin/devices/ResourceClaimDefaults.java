@@ -4,7 +4,7 @@ import io.davit.builtin.rules.Field;
 import io.davit.builtin.rules.Fill;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Defaults of the spec of a ResourceClaim. */
+/** Sets the defaults of a ResourceClaim's spec. */
 final class ResourceClaimDefaults {
 
     private ResourceClaimDefaults() {}

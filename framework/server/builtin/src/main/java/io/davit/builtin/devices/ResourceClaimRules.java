@@ -8,7 +8,7 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Checks the spec of a ResourceClaim.
+ * Validates the spec of a ResourceClaim.
  *
  * @see <a href="https://kubernetes.io/docs/concepts/scheduling-eviction/dynamic-resource-allocation/">Dynamic Resource
  *     Allocation</a>

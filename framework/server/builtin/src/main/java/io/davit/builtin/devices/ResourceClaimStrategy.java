@@ -12,7 +12,7 @@ import java.util.Set;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** ResourceClaims: the spec is immutable. */
+/** Defaults and validation for ResourceClaims, whose spec is immutable. */
 final class ResourceClaimStrategy extends KindStrategy {
 
     ResourceClaimStrategy() {

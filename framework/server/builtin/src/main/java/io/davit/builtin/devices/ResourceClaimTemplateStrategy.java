@@ -9,7 +9,7 @@ import io.davit.model.error.FieldErrors;
 import io.davit.model.name.Names;
 import tools.jackson.databind.node.ObjectNode;
 
-/** ResourceClaimTemplates: the spec is immutable. */
+/** Defaults and validation for ResourceClaimTemplates, whose spec is immutable. */
 final class ResourceClaimTemplateStrategy extends KindStrategy {
 
     ResourceClaimTemplateStrategy() {

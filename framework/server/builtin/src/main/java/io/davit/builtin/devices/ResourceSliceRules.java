@@ -12,9 +12,10 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks the spec of a ResourceSlice.
+ * Validates the spec of a ResourceSlice.
  *
- * @see <a href="https://kubernetes.io/docs/reference/kubernetes-api/workload-resources/resource-slice-v1/">ResourceSlice</a>
+ * @see <a
+ *     href="https://kubernetes.io/docs/reference/kubernetes-api/workload-resources/resource-slice-v1/">ResourceSlice</a>
  */
 final class ResourceSliceRules {
 
@@ -61,7 +62,9 @@ final class ResourceSliceRules {
         set(spec.get("sharedCounters"), MOST_COUNTER_SETS, "name", rules, this::counterSet);
     }
 
-    /** Checks each element of a list, and that no two have the same name; a list that is too long is not looked at. */
+    /**
+     * Validates each element of a list, and that their names are unique. The elements of an oversized list are skipped.
+     */
     static void set(Field list, int most, String key, Rules rules, Consumer<Field> check) {
         if (list.size() > most) {
             rules.errors().tooMany(list.path(), list.size(), most);

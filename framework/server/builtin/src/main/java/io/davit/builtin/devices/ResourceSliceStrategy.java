@@ -11,7 +11,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
-/** ResourceSlices: the driver, pool name and node are immutable. */
+/** Validation for ResourceSlices, whose driver, pool name and node are immutable. */
 final class ResourceSliceStrategy extends KindStrategy {
 
     private static final List<String> LISTS = List.of("ints", "bools", "strings", "versions");
@@ -55,7 +55,7 @@ final class ResourceSliceStrategy extends KindStrategy {
         }
     }
 
-    /** Attributes with several values, and devices that are resources of their node, are not on offer yet. */
+    /** Drops the fields of disabled features: list-valued attributes, and devices that map to node resources. */
     private static void dropUnready(ObjectNode object) {
         for (ObjectNode device : Fill.objects(Fill.existing(object, "spec"), "devices")) {
             device.remove("nodeAllocatableResourceMappings");

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Checks one device of a ResourceSlice. */
+/** Validates one device of a ResourceSlice. */
 final class SliceDeviceRules {
 
     private static final int MOST_FACTS = 32;
@@ -32,7 +32,9 @@ final class SliceDeviceRules {
     private final boolean placed;
     private final Rules rules;
 
-    /** @param placed whether devices, and not the slice, say which nodes reach them */
+    /**
+     * @param placed whether nodes are selected per device instead of for the slice
+     */
     SliceDeviceRules(Field device, @Nullable Field old, boolean placed, Rules rules) {
         this.device = device;
         this.old = old;
@@ -70,7 +72,7 @@ final class SliceDeviceRules {
         rules.errors().invalid(device.path(), count, detail);
     }
 
-    /** Keys are shown with their middle left out when they are too long. */
+    /** Abbreviates a long key for error messages by omitting its middle. */
     private static String shortened(String key) {
         int rest = LONGEST_KEY - 3;
         return key.length() <= LONGEST_KEY

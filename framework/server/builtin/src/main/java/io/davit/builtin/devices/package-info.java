@@ -1,4 +1,4 @@
-/** The rules of devices, and of claims to them. */
+/** Strategies for the Dynamic Resource Allocation kinds. */
 @NullMarked
 package io.davit.builtin.devices;
 

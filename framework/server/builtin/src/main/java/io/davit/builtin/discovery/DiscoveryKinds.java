@@ -3,7 +3,7 @@ package io.davit.builtin.discovery;
 import io.davit.builtin.kind.BuiltInKind;
 import java.util.List;
 
-/** Endpoints and EndpointSlices. */
+/** Declares Endpoints and EndpointSlice. */
 public final class DiscoveryKinds {
 
     private DiscoveryKinds() {}

@@ -8,7 +8,7 @@ import java.util.List;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Endpoints and EndpointSlices as rows. */
+/** Table columns for Endpoints and EndpointSlices. */
 final class EndpointColumns {
 
     private EndpointColumns() {}

@@ -19,7 +19,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
-/** EndpointSlices: all addresses of a slice have the same type. */
+/** Defaults and validation for EndpointSlices. All addresses of a slice have the same type. */
 final class EndpointSliceStrategy extends KindStrategy {
 
     private static final int MOST_PORTS = 20000;
@@ -48,7 +48,7 @@ final class EndpointSliceStrategy extends KindStrategy {
         dropTopology(object);
     }
 
-    /** What is dropped counts as a change all the same. */
+    /** A field that is dropped here still counts as a change. */
     @Override
     protected void updated(ObjectNode object, ObjectNode old) {
         long generation = Meta.of(old).generation();
@@ -56,7 +56,7 @@ final class EndpointSliceStrategy extends KindStrategy {
         dropTopology(object);
     }
 
-    /** The old map of topology was replaced by fields of their own; this version does not take it any more. */
+    /** Drops {@code deprecatedTopology}, which v1 replaces with dedicated fields. */
     private static void dropTopology(ObjectNode object) {
         Fill.objects(object, "endpoints").forEach(endpoint -> endpoint.remove("deprecatedTopology"));
     }
@@ -82,7 +82,9 @@ final class EndpointSliceStrategy extends KindStrategy {
         return all;
     }
 
-    /** @param known addresses that were stored before and so are not looked at again */
+    /**
+     * @param known addresses that are already stored, and are not revalidated
+     */
     private static void check(ObjectNode object, Set<String> known, FieldErrors errors) {
         Field slice = Field.of(object);
         Rules rules = Rules.into(errors);
@@ -166,7 +168,7 @@ final class EndpointSliceStrategy extends KindStrategy {
         }
     }
 
-    /** At least two labels; a trailing dot is allowed. */
+    /** Validates a domain name with at least two labels and an optional trailing dot. */
     private static List<String> domainName(String text) {
         String bare = text.endsWith(".") ? text.substring(0, text.length() - 1) : text;
         List<String> wrong = Names.dns1123Subdomain(bare);

@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Endpoints, the older way to say where a Service is served. */
+/** Defaults and validation for Endpoints, the predecessor of EndpointSlices. */
 final class EndpointsStrategy extends KindStrategy {
 
     EndpointsStrategy() {

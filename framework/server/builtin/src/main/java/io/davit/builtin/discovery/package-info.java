@@ -1,4 +1,4 @@
-/** The rules of Endpoints and EndpointSlices. */
+/** Strategies for Endpoints and EndpointSlices. */
 @NullMarked
 package io.davit.builtin.discovery;
 

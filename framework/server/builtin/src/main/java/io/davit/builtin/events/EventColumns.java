@@ -9,12 +9,12 @@ import java.util.Locale;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Events as rows. */
+/** Table columns for Events. */
 final class EventColumns {
 
     private EventColumns() {}
 
-    /** Events of both groups: the newer one has other names for the same fields. */
+    /** Returns the printer for Events of both API groups, which name the same fields differently. */
     static TablePrinter events() {
         return Columns.empty()
                 .timed("Last Seen", "When it was last seen.", EventColumns::lastSeen)

@@ -7,7 +7,7 @@ import java.util.Map;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Turns events of {@code events.k8s.io} into the core events that are stored, and back: the same fields by other names. */
+/** Converts between {@code events.k8s.io} Events and the stored core Events, which name the same fields differently. */
 public final class EventConverter implements Converter {
 
     private static final Map<String, String> STORED_NAMES = Map.of(

@@ -4,7 +4,7 @@ import io.davit.builtin.kind.BuiltInKind;
 import io.davit.kinds.MetadataChecks;
 import java.util.List;
 
-/** Events, in both groups. */
+/** Declares Event in the core and {@code events.k8s.io} groups. */
 public final class EventKinds {
 
     private EventKinds() {}

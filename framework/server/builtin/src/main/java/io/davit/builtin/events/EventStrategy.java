@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Events. Those of the newer group must be complete, and stay as they are but for their series; those of the core group may be as
- * loose as they always were.
+ * Validation for Events. Those in {@code events.k8s.io} have more required fields, and only their series can change.
+ * Core Events keep their lenient legacy validation.
  */
 final class EventStrategy extends KindStrategy implements DeletionRules {
 

@@ -1,4 +1,4 @@
-/** The rules of events, and how they look in both of their groups. */
+/** The strategy for Events, and conversion between their API groups. */
 @NullMarked
 package io.davit.builtin.events;
 

@@ -8,10 +8,10 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.databind.node.StringNode;
 
-/** Flow schemas and priority levels as rows. */
+/** Table columns for FlowSchemas and PriorityLevelConfigurations. */
 final class FlowControlColumns {
 
-    /** Those that are asked first come first. */
+    /** Orders FlowSchemas by matching precedence. */
     private static final Comparator<ObjectNode> BY_PRECEDENCE = Comparator.<ObjectNode>comparingLong(
                     schema -> schema.path("spec").path("matchingPrecedence").asLong(0))
             .thenComparing(schema -> schema.path("metadata").path("name").asString(""));

@@ -3,7 +3,7 @@ package io.davit.builtin.flowcontrol;
 import io.davit.builtin.kind.BuiltInKind;
 import java.util.List;
 
-/** FlowSchemas and PriorityLevelConfigurations. */
+/** Declares FlowSchema and PriorityLevelConfiguration. */
 public final class FlowControlKinds {
 
     private FlowControlKinds() {}

@@ -10,7 +10,7 @@ import java.util.Locale;
 import java.util.Set;
 import tools.jackson.databind.node.ObjectNode;
 
-/** What must hold for a rule of a flow schema: subjects, and what they ask for. */
+/** Validates a FlowSchema rule: its subjects, and its resource and non-resource rules. */
 final class FlowRules {
 
     private static final List<String> VERBS =

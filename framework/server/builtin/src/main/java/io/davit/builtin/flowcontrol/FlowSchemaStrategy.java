@@ -11,7 +11,7 @@ import io.davit.model.name.Names;
 import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Flow schemas: which requests go to which priority level. */
+/** Defaults and validation for FlowSchemas, which assign requests to priority levels. */
 final class FlowSchemaStrategy extends KindStrategy {
 
     private static final int HIGHEST = 10_000;

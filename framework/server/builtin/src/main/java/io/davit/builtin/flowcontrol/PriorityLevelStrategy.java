@@ -9,7 +9,7 @@ import io.davit.model.meta.Meta;
 import io.davit.model.name.Names;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Priority levels: how many requests run at a time, and what becomes of more. */
+/** Defaults and validation for PriorityLevelConfigurations, which set concurrency shares and queuing. */
 final class PriorityLevelStrategy extends KindStrategy {
 
     private static final int MAX_QUEUES = 10_000_000;

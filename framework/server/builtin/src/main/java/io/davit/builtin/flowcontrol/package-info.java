@@ -1,4 +1,4 @@
-/** The rules of flow schemas and priority levels. */
+/** Strategies for the API Priority and Fairness kinds. */
 @NullMarked
 package io.davit.builtin.flowcontrol;
 

@@ -20,26 +20,26 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * One version of a built-in kind with everything that is special to it, as the package of its family declares it. Its fields come from
+ * One version of a built-in kind, with its resource definition, strategy and converter. Its fields come from
  * Kubernetes' published types, or from {@link Declaration#field}.
  *
- * @param stored the version of the resource in which its objects are stored
- * @param converter between this version and the stored one
+ * @param stored the resource version in which its objects are stored
+ * @param converter converts between this version and the storage version
  */
 public record BuiltInKind(
         ResourceDefinition definition, Strategy strategy, GroupVersionResource stored, Converter converter) {
 
     /**
-     * Begins a declaration: a kind in the whole cluster that has all verbs.
+     * Starts a declaration. By default, the kind is cluster-scoped and supports all verbs.
      *
      * @param apiVersion such as {@code apps/v1}
-     * @param resource the plural name, as in paths
+     * @param resource the plural name used in URLs
      */
     public static Declaration of(String apiVersion, String kind, String resource) {
         return new Declaration(GroupVersion.parse(apiVersion).kind(kind), resource);
     }
 
-    /** What is said of a kind so far. */
+    /** The builder of a {@link BuiltInKind}. */
     public static final class Declaration {
 
         private static final Set<String> VERBS =
@@ -61,9 +61,9 @@ public record BuiltInKind(
         }
 
         /**
-         * A field of a kind whose types Kubernetes does not publish.
+         * Declares a field, for a kind whose types Kubernetes does not publish.
          *
-         * @param path such as {@code spec.size}; the objects on the way need no declaration
+         * @param path such as {@code spec.size}; parent objects are declared implicitly
          * @param goType such as {@code int32}, {@code []string} or {@code io.k8s.api.core.v1.PodTemplateSpec}
          */
         public Declaration field(String path, String goType) {
@@ -71,7 +71,7 @@ public record BuiltInKind(
             return this;
         }
 
-        /** Its objects live in namespaces. */
+        /** Makes the kind namespaced. */
         public Declaration namespaced() {
             definition.namespaced(true);
             return this;
@@ -87,24 +87,24 @@ public record BuiltInKind(
             return this;
         }
 
-        /** The only verbs it has. */
+        /** Restricts the kind to these verbs. */
         public Declaration verbs(String... verbs) {
             definition.verbs(Set.of(verbs));
             return this;
         }
 
-        /** A subresource that shows and takes the object itself, such as {@code status}. */
+        /** Adds a subresource that reads and writes the object's own kind, such as {@code status}. */
         public Declaration part(String name) {
             definition.subresource(new Subresource(name, kind, false, PART_VERBS));
             return this;
         }
 
-        /** The subresource with the number of replicas. */
+        /** Adds the {@code scale} subresource. */
         public Declaration scale() {
             return part("scale", "autoscaling/v1", "Scale", PART_VERBS.toArray(String[]::new));
         }
 
-        /** A subresource with a kind and verbs of its own. */
+        /** Adds a subresource with its own kind and verbs. */
         public Declaration part(String name, String apiVersion, String partKind, String... verbs) {
             GroupVersion version = GroupVersion.parse(apiVersion);
             boolean foreign = !version.equals(kind.groupVersion());
@@ -112,80 +112,82 @@ public record BuiltInKind(
             return this;
         }
 
-        /** Fields that field selectors may name, in the form of {@link SelectableField#parse}. */
+        /** Declares the fields that field selectors support, in the syntax of {@link SelectableField#parse}. */
         public Declaration selectable(String... fields) {
             definition.selectableFields(
                     Arrays.stream(fields).map(SelectableField::parse).toList());
             return this;
         }
 
-        /** What {@code kubectl get} shows of it; without, its name and creation time. */
+        /** Sets the columns for {@code kubectl get}. The default is the name and the creation time. */
         public Declaration columns(Supplier<TablePrinter> columns) {
             definition.table(columns);
             return this;
         }
 
-        /** PUT on a missing name creates. */
+        /** Allows PUT to create an object that does not exist. */
         public Declaration createdByPut() {
             definition.createdByPut(true);
             return this;
         }
 
-        /** PUT needs a resourceVersion. */
+        /** Requires a {@code resourceVersion} in PUT requests. */
         public Declaration needsVersion() {
             definition.needsVersion(true);
             return this;
         }
 
-        /** A DELETE that removes the object answers with it, instead of with a Status. */
+        /** Makes a DELETE that removes the object return it instead of a Status. */
         public Declaration answersWithDeleted() {
             definition.answersWithDeleted(true).documentsDeleted(true);
             return this;
         }
 
-        /** OpenAPI says that a DELETE answers with a Status, whatever it does. */
+        /** Makes OpenAPI declare a Status as the DELETE response, regardless of the actual response. */
         public Declaration documentsStatusOfDeletion() {
             definition.documentsDeleted(false);
             return this;
         }
 
-        /** How often the metadata of an update is checked: see {@link MetadataChecks}. */
+        /** Sets how many times an update's metadata is validated. See {@link MetadataChecks}. */
         public Declaration metadataChecks(int changes, int wholes, int finalizers) {
             checks = new MetadataChecks(checks.turn(), changes, wholes, finalizers);
             return this;
         }
 
-        /** When the metadata of a new object is checked. */
+        /** Sets when the metadata of a new object is validated. */
         public Declaration metadataTurn(MetadataChecks.Turn turn) {
             checks = new MetadataChecks(turn, checks.changes(), checks.wholes(), checks.finalizers());
             return this;
         }
 
-        /** Its objects are stored in another version or group, under the same resource name. */
+        /** Stores the objects in another version or group, under the same resource name. */
         public Declaration storedAs(String apiVersion, Converter between) {
             stored = GroupVersion.parse(apiVersion).resource(stored.resource());
             converter = between;
             return hashedAs(apiVersion);
         }
 
-        /** The version that discovery's storage version hash stands for, where upstream stores objects in another than this. */
+        /**
+         * Sets the version for discovery's storage version hash, if Kubernetes stores the kind in a different version.
+         */
         public Declaration hashedAs(String apiVersion) {
             definition.hashedAs(GroupVersion.parse(apiVersion).kind(kind.kind()));
             return this;
         }
 
-        /** What every use of it is warned of. */
+        /** Marks the version as deprecated, with a warning for every request. */
         public Declaration deprecated(String warning) {
             definition.deprecationWarning(warning);
             return this;
         }
 
-        /** Ends the declaration of a kind with rules of its own. */
+        /** Builds the kind with its own strategy. */
         public BuiltInKind rules(Strategy strategy) {
             return new BuiltInKind(build(), strategy, stored, converter);
         }
 
-        /** Ends the declaration of a kind without rules of its own. */
+        /** Builds the kind with the generic strategy. */
         public BuiltInKind plain() {
             ResourceDefinition built = build();
             return new BuiltInKind(built, GenericStrategy.of(built), stored, converter);

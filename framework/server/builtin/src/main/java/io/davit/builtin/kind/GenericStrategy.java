@@ -8,7 +8,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
-/** A kind without rules of its own: DNS subdomain names, and a status that only the status subresource writes, where there is one. */
+/**
+ * The default strategy. Names are DNS subdomains, and if the kind has a {@code status} subresource, only that can
+ * change the status.
+ */
 final class GenericStrategy implements Strategy {
 
     private final boolean status;
@@ -45,7 +48,7 @@ final class GenericStrategy implements Strategy {
         return name.equals("status") && status ? new StatusOnly(this) : null;
     }
 
-    /** Writes through {@code status}: everything but status and metadata stays. */
+    /** The strategy for the {@code status} subresource, which changes only the status and the metadata. */
     private record StatusOnly(Strategy main) implements Strategy {
 
         @Override

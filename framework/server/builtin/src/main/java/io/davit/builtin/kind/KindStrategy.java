@@ -13,16 +13,21 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
-/** A strategy from traits: what most kinds have in common, so that a kind writes down only what is its own. */
+/**
+ * The base class of most strategies. It implements common behavior, selected by {@link Trait}s, so that subclasses add
+ * only what is specific to their kind.
+ */
 public abstract class KindStrategy implements Strategy {
 
-    /** What a kind has or does. */
+    /** A common behavior that a kind can opt into. */
     public enum Trait {
-        /** A status that is reset on create, kept on the main path and written through {@code status}. */
+        /**
+         * The status is reset on create, ignored in updates of the main resource, and written through {@code status}.
+         */
         STATUS,
-        /** A status as with {@link #STATUS}, through which metadata cannot be changed. */
+        /** Like {@link #STATUS}, but the {@code status} subresource cannot change metadata. */
         STATUS_ONLY,
-        /** A generation that follows the content. */
+        /** {@code metadata.generation} is incremented when the content changes. */
         GENERATION
     }
 
@@ -38,7 +43,9 @@ public abstract class KindStrategy implements Strategy {
     private final Function<String, List<String>> nameRule;
     private final Set<Trait> traits;
 
-    /** {@code nameRule} answers what is wrong with a name. */
+    /**
+     * @param nameRule returns the validation errors of a name
+     */
     protected KindStrategy(Function<String, List<String>> nameRule, Trait... traits) {
         this.nameRule = nameRule;
         this.traits = Set.of(traits);
@@ -67,23 +74,23 @@ public abstract class KindStrategy implements Strategy {
         }
     }
 
-    /** The status of a new object. */
+    /** Returns the initial status of a new object. */
     protected ObjectNode newStatus() {
         return Json.object();
     }
 
-    /** More to do before an object is created. */
+    /** A hook that runs before an object is created. */
     protected void created(ObjectNode object) {}
 
-    /** More to do before an object is updated through its main path. */
+    /** A hook that runs before an update of the main resource. */
     protected void updated(ObjectNode object, ObjectNode old) {}
 
-    /** More to do before an object is updated through {@code status}. */
+    /** A hook that runs before an update of the {@code status} subresource. */
     protected void statusUpdated(ObjectNode object, ObjectNode old) {}
 
     protected void validateStatus(ObjectNode object, ObjectNode old, FieldErrors errors) {}
 
-    /** Whether an update is one that the generation counts. */
+    /** Returns whether an update increments the generation. */
     protected boolean contentChanged(ObjectNode object, ObjectNode old) {
         return !Same.same(object.get("spec"), old.get("spec"));
     }
@@ -102,12 +109,15 @@ public abstract class KindStrategy implements Strategy {
         return traits.contains(Trait.STATUS) || traits.contains(Trait.STATUS_ONLY);
     }
 
-    /** A generated name goes on after its prefix, so a dash may end it. */
+    /** Masks a trailing dash, which {@code generateName} may have because a suffix is appended. */
     static String maskTrailingDash(String name) {
         return name.length() > 1 && name.endsWith("-") ? name.substring(0, name.length() - 1) + "a" : name;
     }
 
-    /** Writes through {@code status}: everything else stays, but for metadata where the kind lets it change. */
+    /**
+     * The strategy for the {@code status} subresource, which changes only the status and, if the kind allows it, the
+     * metadata.
+     */
     private record StatusStrategy(KindStrategy kind) implements Strategy {
 
         @Override
@@ -144,7 +154,7 @@ public abstract class KindStrategy implements Strategy {
 
         @Override
         public void warnings(ObjectNode object, @Nullable ObjectNode old, Consumer<String> warn) {
-            // A status says nothing about the spec that is new to the client.
+            // A status update does not change the spec, so there are no new warnings.
         }
 
         @Override

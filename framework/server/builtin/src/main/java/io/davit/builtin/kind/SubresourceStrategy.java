@@ -4,7 +4,7 @@ import io.davit.kinds.Strategy;
 import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The base of strategies for updates through a subresource: defaults and names are those of the kind. */
+/** The base class of subresource strategies, which delegate defaults and name validation to the kind's strategy. */
 public abstract class SubresourceStrategy implements Strategy {
 
     private final Strategy kind;

@@ -1,4 +1,4 @@
-/** How a built-in kind is declared, and the strategies that most kinds extend. */
+/** The builder for declaring built-in kinds, and the base classes of their strategies. */
 @NullMarked
 package io.davit.builtin.kind;
 

@@ -3,7 +3,7 @@ package io.davit.builtin.limits;
 import io.davit.builtin.kind.BuiltInKind;
 import java.util.List;
 
-/** LimitRanges and ResourceQuotas. */
+/** Declares LimitRange and ResourceQuota. */
 public final class LimitKinds {
 
     private LimitKinds() {}

@@ -15,7 +15,7 @@ import java.util.UUID;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** LimitRanges: minimum, maximum and default resources of containers, pods and claims. */
+/** Defaults and validation for LimitRanges, which constrain the resources of containers, pods and PVCs. */
 final class LimitRangeStrategy extends KindStrategy {
 
     LimitRangeStrategy() {
@@ -30,7 +30,7 @@ final class LimitRangeStrategy extends KindStrategy {
                 copy(limit, "max", "default");
                 copy(limit, "default", "defaultRequest");
                 copy(limit, "min", "defaultRequest");
-                // none and no entries are the same here: there is always a map to fill
+                // An empty map is equivalent to an absent one here, because defaulting always creates the map.
                 limit.removeIf(amounts -> amounts.isObject() && amounts.isEmpty() && isDefault(limit, amounts));
             }
         }
@@ -40,7 +40,7 @@ final class LimitRangeStrategy extends KindStrategy {
         return limit.get("default") == amounts || limit.get("defaultRequest") == amounts;
     }
 
-    /** A nameless range gets a name that nobody asked for. */
+    /** Generates a name for a LimitRange that has none. */
     @Override
     protected void created(ObjectNode object) {
         if (Meta.of(object).name().isEmpty()) {
@@ -48,7 +48,7 @@ final class LimitRangeStrategy extends KindStrategy {
         }
     }
 
-    /** Amounts that are not given yet. */
+    /** Copies the quantities that {@code to} does not have yet. */
     private static void copy(ObjectNode limit, String from, String to) {
         if (limit.get(from) instanceof ObjectNode amounts && !amounts.isEmpty()) {
             ObjectNode target = Fill.object(limit, to);

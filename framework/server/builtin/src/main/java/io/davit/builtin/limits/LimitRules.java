@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Checks one entry of a LimitRange: its minimum, maximum, defaults and ratio must fit each other. */
+/** Validates one LimitRange item: its minimum, maximum, defaults and ratio must be consistent. */
 final class LimitRules {
 
     private final Field limit;

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.TreeSet;
 import tools.jackson.databind.node.ObjectNode;
 
-/** ResourceQuotas as rows. */
+/** Table columns for ResourceQuotas. */
 final class QuotaColumns {
 
     private QuotaColumns() {}

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Checks the scopes of a ResourceQuota.
+ * Validates the scopes of a ResourceQuota.
  *
  * @see <a href="https://kubernetes.io/docs/concepts/policy/resource-quotas/#quota-scopes">Quota scopes</a>
  */
@@ -98,7 +98,7 @@ final class QuotaScopes {
         }
     }
 
-    /** The resources with a limit that the scope says nothing about. */
+    /** Returns the limited resources that the scope does not support. */
     private static List<String> unfit(String scope, Field hard) {
         Set<String> supported = SUPPORTED.get(scope);
         return hard.entries().stream()

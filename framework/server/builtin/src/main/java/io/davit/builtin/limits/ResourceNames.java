@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Checks resource names such as {@code cpu} or {@code example.com/gpu}, and answers what kind of resource a name stands for.
+ * Validates and classifies resource names such as {@code cpu} and {@code example.com/gpu}.
  *
  * @see <a href="https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/">Resource management</a>
  */
@@ -37,12 +37,12 @@ public final class ResourceNames {
 
     private ResourceNames() {}
 
-    /** Neither of another domain, nor of an extension. */
+    /** Returns whether the name has no domain or is in {@code kubernetes.io}. */
     public static boolean isNative(String name) {
         return !name.contains("/") || name.contains(DOMAIN);
     }
 
-    /** A resource of a domain of its own, such as a device. */
+    /** Returns whether the name is an extended resource, such as a device in a vendor's domain. */
     public static boolean isExtended(String name) {
         return !isNative(name)
                 && !name.startsWith("requests.")
@@ -53,12 +53,12 @@ public final class ResourceNames {
         return name.startsWith("hugepages-");
     }
 
-    /** Whether only whole amounts make sense. */
+    /** Returns whether quantities of the resource must be integers. */
     public static boolean isWhole(String name) {
         return OBJECTS.contains(name) || isExtended(name);
     }
 
-    /** Whether more of it may be promised than there is, so that a limit may be above the request. */
+    /** Returns whether the resource can be overcommitted, so that its limit may exceed its request. */
     public static boolean mayBeOvercommitted(String name) {
         return isNative(name) && !isHugePages(name);
     }
@@ -71,7 +71,7 @@ public final class ResourceNames {
                 || name.startsWith("requests.hugepages-");
     }
 
-    /** The name of a resource that containers use. */
+    /** Validates the name of a container resource. */
     public static void checkOfContainer(FieldPath path, String name, Rules rules) {
         check(path, name, rules);
         if (!name.contains("/")) {
@@ -90,7 +90,7 @@ public final class ResourceNames {
         }
     }
 
-    /** Says whether it is the name of a resource at all. */
+    /** Validates a resource name, and returns whether it is valid. */
     public static boolean check(FieldPath path, String name, Rules rules) {
         List<String> wrong = Labels.key(name);
         wrong.forEach(each -> rules.errors().invalid(path, name, each));
@@ -104,7 +104,7 @@ public final class ResourceNames {
         return true;
     }
 
-    /** Checks that an amount is not negative, and an integer for resources that cannot be divided. */
+    /** Checks that a quantity is not negative, and is an integer if the resource is indivisible. */
     public static void checkAmount(String name, Field amount, Rules rules) {
         rules.notNegativeQuantity(amount);
         if (isWhole(name) && !amount.quantity().isWhole()) {

@@ -11,7 +11,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Resource quotas: what all objects of a namespace may use together. */
+/** Validation for ResourceQuotas. */
 final class ResourceQuotaStrategy extends KindStrategy {
 
     ResourceQuotaStrategy() {

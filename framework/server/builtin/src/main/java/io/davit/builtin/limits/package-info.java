@@ -1,4 +1,4 @@
-/** The rules of the limits on what a namespace may use. */
+/** Strategies for LimitRanges and ResourceQuotas. */
 @NullMarked
 package io.davit.builtin.limits;
 

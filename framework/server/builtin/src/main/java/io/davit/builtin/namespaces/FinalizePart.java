@@ -6,7 +6,7 @@ import io.davit.builtin.rules.Fill;
 import io.davit.model.error.FieldErrors;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Writes through {@code finalize} of a namespace: the finalizers of its content. */
+/** The strategy for a Namespace's {@code finalize} subresource, which changes {@code spec.finalizers}. */
 final class FinalizePart extends SubresourceStrategy {
 
     FinalizePart(NamespaceStrategy namespace) {

@@ -4,7 +4,7 @@ import io.davit.kinds.table.Columns;
 import io.davit.kinds.table.Read;
 import io.davit.kinds.table.TablePrinter;
 
-/** Namespaces as rows. */
+/** Table columns for Namespaces. */
 final class NamespaceColumns {
 
     private NamespaceColumns() {}

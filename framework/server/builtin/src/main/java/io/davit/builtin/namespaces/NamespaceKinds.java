@@ -4,7 +4,7 @@ import io.davit.builtin.kind.BuiltInKind;
 import io.davit.kinds.table.TablePrinters;
 import java.util.List;
 
-/** Namespaces and ServiceAccounts. */
+/** Declares Namespace and ServiceAccount. */
 public final class NamespaceKinds {
 
     private NamespaceKinds() {}

@@ -18,7 +18,8 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Namespaces: beside the finalizers of all objects they have finalizers of their content, which only {@code finalize} changes.
+ * Defaults, validation and deletion behavior for Namespaces. In addition to {@code metadata.finalizers}, they have
+ * {@code spec.finalizers}, which only the {@code finalize} subresource can change.
  *
  * @see <a href="https://kubernetes.io/docs/concepts/overview/working-with-objects/namespaces/">Namespaces</a>
  */

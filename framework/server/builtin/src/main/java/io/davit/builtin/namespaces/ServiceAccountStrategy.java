@@ -8,7 +8,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Service accounts: of the secrets they list only the names are kept. */
+/** The strategy for ServiceAccounts. Their Secret references are reduced to names. */
 final class ServiceAccountStrategy extends KindStrategy {
 
     private static final String MOUNTABLE = "kubernetes.io/enforce-mountable-secrets";

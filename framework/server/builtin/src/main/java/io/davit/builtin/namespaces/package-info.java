@@ -1,4 +1,4 @@
-/** The rules of namespaces and of the accounts in them. */
+/** Strategies for Namespaces and ServiceAccounts. */
 @NullMarked
 package io.davit.builtin.namespaces;
 

@@ -8,7 +8,7 @@ import io.davit.model.error.FieldErrors;
 import io.davit.model.name.Names;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Ingress classes: a controller named like a path below a domain, and perhaps parameters. */
+/** Validation for IngressClasses: the controller is a domain-prefixed path, and parameters are optional. */
 final class IngressClassStrategy extends KindStrategy {
 
     private static final int LONGEST = 250;

@@ -10,7 +10,7 @@ import io.davit.model.name.Names;
 import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
-/** What must hold for an Ingress. */
+/** Validates an Ingress. */
 final class IngressRules {
 
     static final String CLASS_ANNOTATION = "kubernetes.io/ingress.class";
@@ -48,7 +48,7 @@ final class IngressRules {
         }
     }
 
-    /** A new Ingress must not name two classes. */
+    /** Rejects a new Ingress whose class annotation differs from its {@code ingressClassName}. */
     void checkClassAnnotation() {
         Field annotation = Field.of(ingress).get("metadata", "annotations").get(CLASS_ANNOTATION);
         Field name = spec.get("ingressClassName");

@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Ingresses. */
+/** The strategy for Ingresses. */
 final class IngressStrategy extends KindStrategy {
 
     IngressStrategy() {

@@ -9,7 +9,7 @@ import io.davit.model.error.FieldErrors;
 import io.davit.model.name.Names;
 import tools.jackson.databind.node.ObjectNode;
 
-/** IPAddresses: named by the address, and held by a parent that stays. */
+/** Validation for IPAddresses: the name is the address, and the parent reference is immutable. */
 final class IpAddressStrategy extends KindStrategy {
 
     IpAddressStrategy() {

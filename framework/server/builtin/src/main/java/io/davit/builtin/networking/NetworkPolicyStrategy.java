@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Network policies: whom they select, and which peers and ports they let in and out. */
+/** Defaults and validation for NetworkPolicies. */
 final class NetworkPolicyStrategy extends KindStrategy {
 
     NetworkPolicyStrategy() {
@@ -41,7 +41,7 @@ final class NetworkPolicyStrategy extends KindStrategy {
         }
     }
 
-    /** Here, an empty list counts as a change from none. */
+    /** Unlike for other kinds, an empty list differs from an absent one. */
     @Override
     protected boolean contentChanged(ObjectNode object, ObjectNode old) {
         return !Objects.equals(object.get("spec"), old.get("spec"));

@@ -14,7 +14,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.databind.node.StringNode;
 
-/** Ingresses, network policies and cluster addresses as rows. */
+/** Table columns for the {@code networking.k8s.io} kinds. */
 final class NetworkingColumns {
 
     private NetworkingColumns() {}
@@ -35,7 +35,7 @@ final class NetworkingColumns {
                 .build();
     }
 
-    /** The first three hosts; {@code *} when no rule names one. */
+    /** Returns the first three hosts, or {@code *} if no rule has a host. */
     private static String hosts(ObjectNode ingress) {
         JsonNode rules = Read.at(ingress, "spec", "rules");
         List<String> shown = new ArrayList<>();
@@ -90,7 +90,7 @@ final class NetworkingColumns {
                 .build();
     }
 
-    /** Upstream prints an age that no column announces, so clients that count cells get one too. */
+    /** Includes an age cell without a column definition, as kube-apiserver does. */
     static TablePrinter ipAddresses() {
         return Columns.named()
                 .text("ParentRef", "What the address belongs to.", NetworkingColumns::parent)

@@ -3,7 +3,7 @@ package io.davit.builtin.networking;
 import io.davit.builtin.kind.BuiltInKind;
 import java.util.List;
 
-/** Ingresses, network policies and cluster addresses. */
+/** Declares the {@code networking.k8s.io} kinds. */
 public final class NetworkingKinds {
 
     private NetworkingKinds() {}

@@ -4,7 +4,7 @@ import io.davit.builtin.rules.Field;
 import io.davit.builtin.rules.Rules;
 import io.davit.model.name.Names;
 
-/** Checks references to objects by API group, kind and name. */
+/** Validates object references that consist of an API group, a kind and a name. */
 final class ReferenceRules {
 
     private ReferenceRules() {}

@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
-/** ServiceCIDRs: a range per family; a second one may be added later. */
+/** Validation for ServiceCIDRs: one CIDR per IP family, of which the second may be added later. */
 final class ServiceCidrStrategy extends KindStrategy {
 
     ServiceCidrStrategy() {

@@ -1,4 +1,4 @@
-/** The rules of ingresses, network policies, and the ranges and addresses of the cluster's network. */
+/** Strategies for Ingresses, IngressClasses, NetworkPolicies, ServiceCIDRs and IPAddresses. */
 @NullMarked
 package io.davit.builtin.networking;
 

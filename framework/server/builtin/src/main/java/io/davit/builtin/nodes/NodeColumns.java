@@ -8,7 +8,7 @@ import java.util.TreeSet;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Nodes and runtime classes as rows. */
+/** Table columns for Nodes and RuntimeClasses. */
 final class NodeColumns {
 
     private static final String ROLE = "node-role.kubernetes.io/";

@@ -3,7 +3,7 @@ package io.davit.builtin.nodes;
 import io.davit.builtin.kind.BuiltInKind;
 import java.util.List;
 
-/** Nodes and RuntimeClasses. */
+/** Declares Node and RuntimeClass. */
 public final class NodeKinds {
 
     private NodeKinds() {}

@@ -5,7 +5,10 @@ import io.davit.builtin.rules.Fill;
 import io.davit.model.error.FieldErrors;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Writes through {@code status} of a node: its spec stays, all else is as on the main path. */
+/**
+ * The strategy for a Node's {@code status} subresource, which preserves the spec and otherwise behaves like a normal
+ * update.
+ */
 final class NodeStatusPart extends SubresourceStrategy {
 
     private final NodeStrategy node;

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Nodes: {@code podCIDRs} and {@code providerID} can be set only once. */
+/** Defaults and validation for Nodes. {@code podCIDRs} and {@code providerID} can be set only once. */
 final class NodeStrategy extends KindStrategy {
 
     private static final String AVOID = "scheduler.alpha.kubernetes.io/preferAvoidPods";
@@ -41,7 +41,7 @@ final class NodeStrategy extends KindStrategy {
         }
     }
 
-    /** The old field for one range and the newer one for two say the same of the first. */
+    /** Keeps {@code podCIDR} equal to the first entry of {@code podCIDRs}. */
     private static void ranges(ObjectNode spec) {
         String one = Field.of(spec).get("podCIDR").text();
         List<String> all = Field.of(spec).get("podCIDRs").texts();

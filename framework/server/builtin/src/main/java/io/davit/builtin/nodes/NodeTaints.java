@@ -11,7 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** What must hold for the taints of a node. */
+/** Validates the taints of a Node. */
 final class NodeTaints {
 
     private NodeTaints() {}

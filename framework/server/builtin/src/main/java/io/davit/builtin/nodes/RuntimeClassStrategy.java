@@ -12,7 +12,7 @@ import io.davit.model.name.Names;
 import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Runtime classes: the handler of a class never changes. */
+/** Validation for RuntimeClasses, whose handler is immutable. */
 final class RuntimeClassStrategy extends KindStrategy {
 
     RuntimeClassStrategy() {

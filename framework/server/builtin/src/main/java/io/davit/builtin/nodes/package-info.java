@@ -1,4 +1,4 @@
-/** The rules of nodes and of how they run pods. */
+/** Strategies for Nodes and RuntimeClasses. */
 @NullMarked
 package io.davit.builtin.nodes;
 

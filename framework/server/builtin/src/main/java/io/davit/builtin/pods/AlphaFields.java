@@ -8,7 +8,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Drops fields of features that are disabled, unless the object already uses them.
+ * Drops the fields of disabled feature gates, unless the existing object already uses them.
  *
  * @see <a href="https://kubernetes.io/docs/reference/command-line-tools-reference/feature-gates/">Feature gates</a>
  */
@@ -16,7 +16,7 @@ public final class AlphaFields {
 
     private static final String SOURCES = "volumes.projected.sources.";
 
-    /** Paths through objects and lists. Those in one list are used together or not at all. */
+    /** The field paths of each feature. The paths in one list are kept or dropped together. */
     private static final List<List<String>> OF_SPECS = List.of(
             List.of("schedulingGroup"),
             List.of(SOURCES + "clusterTrustBundle"),
@@ -35,7 +35,9 @@ public final class AlphaFields {
 
     private AlphaFields() {}
 
-    /** @param owner what has the {@code spec}: a pod or a template; null when there is none */
+    /**
+     * @param owner the pod or pod template that contains the {@code spec}; null if there is none
+     */
     public static void dropFromSpec(@Nullable ObjectNode owner, @Nullable ObjectNode old) {
         ObjectNode spec = Fill.existing(owner, "spec");
         List<ObjectNode> signalled = new ArrayList<>();
@@ -50,7 +52,7 @@ public final class AlphaFields {
                 .forEach(container -> container.remove("lifecycle"));
     }
 
-    /** The same for the template in the spec of a workload. */
+    /** Drops the disabled fields from a workload's pod template. */
     public static void dropFromTemplate(ObjectNode workload, @Nullable ObjectNode old) {
         dropFromSpec(template(workload), template(old));
     }
@@ -72,7 +74,7 @@ public final class AlphaFields {
         }
     }
 
-    /** The objects that have a value at the end of the path. */
+    /** Returns the objects that have a value at the last segment of the path. */
     private static List<ObjectNode> owners(@Nullable ObjectNode from, String path) {
         List<ObjectNode> found = new ArrayList<>();
         if (from != null) {

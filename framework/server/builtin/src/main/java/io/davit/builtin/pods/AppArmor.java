@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
-/** AppArmor profiles in annotations of containers, where they stood before they had a field. */
+/** Handles the deprecated AppArmor annotations, which {@code appArmorProfile} replaces. */
 final class AppArmor {
 
     static final String OLD = ": deprecated since v1.30; use the \"appArmorProfile\" field instead";
@@ -20,7 +20,7 @@ final class AppArmor {
 
     private AppArmor() {}
 
-    /** The field that says what an annotation says; null when the annotation says nothing that can be understood. */
+    /** Converts an annotation value to the equivalent field; returns null if the value is invalid. */
     static @Nullable ObjectNode profile(String annotation) {
         return switch (annotation) {
             case "unconfined" -> Json.object().put("type", "Unconfined");
@@ -38,7 +38,7 @@ final class AppArmor {
         return !path.isEmpty() && !Checks.isBlankPadded(path) && path.length() <= SecurityRules.APP_ARMOR_MAX;
     }
 
-    /** Takes annotations over into the fields of containers that have no profile of their own. */
+    /** Copies the annotations to the fields of containers that have no profile. */
     static void takeOver(ObjectNode pod) {
         ObjectNode spec = Fill.object(pod, "spec");
         if (spec.path("os").path("name").asString("").equals("windows")) {
@@ -63,7 +63,7 @@ final class AppArmor {
         return all;
     }
 
-    /** Warns of annotations that are about to be taken over, and of those that cannot be. */
+    /** Warns about annotations that will be converted to fields, and about those that cannot be. */
     static void warn(Field pod, Consumer<String> warn) {
         Field spec = pod.get("spec");
         if (spec.get("os").get("name").is("windows")) {

@@ -8,12 +8,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/** Small checks shared by the rules of pods. */
+/** Field checks shared by the pod validators. */
 final class Checks {
 
     private Checks() {}
 
-    /** The words for a range. */
+    /** Returns the error message for a value outside this range. */
     static String between(long least, long most) {
         return "must be between " + least + " and " + most + ", inclusive";
     }
@@ -24,28 +24,28 @@ final class Checks {
         }
     }
 
-    /** User and group ids. */
+    /** Validates a user or group ID. */
     static void id(Field id, Rules rules) {
         if (id.isPresent()) {
             inRange(id, 0, Integer.MAX_VALUE, rules);
         }
     }
 
-    /** A file mode of nine bits. */
+    /** Validates a file mode between 0 and 0777. */
     static void mode(Field mode, Rules rules) {
         if (mode.isPresent() && (mode.number() < 0 || mode.number() > 0777)) {
             rules.invalid(mode, "must be a number between 0 and 0777 (octal), both inclusive");
         }
     }
 
-    /** One of these, or absent. */
+    /** Requires one of the supported values if the field is set. */
     static void oneOfIfSet(Field text, Rules rules, String... supported) {
         if (text.isPresent()) {
             rules.oneOf(text, supported);
         }
     }
 
-    /** One of these; an empty text is said to be missing. */
+    /** Requires one of the supported values. An empty string is reported as missing. */
     static void neededOneOf(Field text, Rules rules, String... supported) {
         if (rules.needed(text)) {
             rules.oneOf(text, supported);
@@ -62,7 +62,7 @@ final class Checks {
         relative(place, place.text(), rules);
     }
 
-    /** A path below a directory: not absolute, without steps back. */
+    /** Requires a relative path without {@code ..} segments. */
     static void relative(Field place, String path, Rules rules) {
         if (path.startsWith("/")) {
             rules.errors().invalid(place.path(), path, "must be a relative path");
@@ -80,7 +80,7 @@ final class Checks {
         return Arrays.asList(path.split("/", -1)).contains("..");
     }
 
-    /** As {@link #relative}, and its first name does not begin with two dots: those are the kubelet's. */
+    /** Like {@link #relative}, and rejects a leading {@code ..} prefix, which the kubelet reserves. */
     static void relativeAndNotReserved(Field place, Rules rules) {
         relative(place, rules);
         String path = place.text();
@@ -89,7 +89,7 @@ final class Checks {
         }
     }
 
-    /** A qualified name; an empty text breaks two rules. */
+    /** Validates a qualified name. An empty string yields two errors. */
     static void qualifiedName(Field place, String name, Rules rules) {
         Labels.key(name).forEach(wrong -> rules.errors().invalid(place.path(), name, wrong));
     }
@@ -98,7 +98,6 @@ final class Checks {
         return !text.equals(text.strip());
     }
 
-    /** What to show for a text: {@code ""} when it is absent. */
     static boolean is(@Nullable JsonNode value, boolean expected) {
         return value != null && value.isBoolean() && value.booleanValue() == expected;
     }

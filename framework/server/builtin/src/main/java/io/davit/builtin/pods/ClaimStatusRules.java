@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Checks {@code resourceClaimStatuses} of a pod. */
+/** Validates the {@code resourceClaimStatuses} of a pod. */
 final class ClaimStatusRules {
 
     private ClaimStatusRules() {}
@@ -31,7 +31,7 @@ final class ClaimStatusRules {
         }
     }
 
-    /** The claim for resources that containers ask for by name and devices provide. */
+    /** Validates the status of the ResourceClaim that backs the containers' extended resources. */
     static void extended(Field status, Field spec, Rules rules) {
         if (status.isAbsent()) {
             return;

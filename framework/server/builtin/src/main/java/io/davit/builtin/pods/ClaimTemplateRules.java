@@ -5,14 +5,14 @@ import io.davit.builtin.rules.Rules;
 import io.davit.model.name.Names;
 import java.util.List;
 
-/** Claims for storage that are made from a template: for an ephemeral volume, or for each pod of a StatefulSet. */
+/** Validates PVC templates, as in ephemeral volumes and StatefulSets. */
 public final class ClaimTemplateRules {
 
     private static final List<String> KEPT_METADATA = List.of("labels", "annotations", "creationTimestamp");
 
     private ClaimTemplateRules() {}
 
-    /** Only labels and annotations are taken over. */
+    /** Validates the template's metadata, which may have only labels and annotations. */
     static void metadata(Field metadata, Rules rules) {
         rules.labels(metadata.get("labels"));
         TemplateMetadata.annotations(metadata.get("annotations"), rules);

@@ -8,7 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Ports of containers: names, numbers, protocols, and host ports that no two may take. */
+/** Validates container ports: names, numbers, protocols, and the uniqueness of host ports. */
 final class ContainerPortRules {
 
     private ContainerPortRules() {}
@@ -33,7 +33,9 @@ final class ContainerPortRules {
         }
     }
 
-    /** @param path what messages take for the list that the containers are all of */
+    /**
+     * @param path the path of the container list in error messages
+     */
     static void hostPortsDiffer(List<Field> containers, FieldPath path, Rules rules) {
         Set<String> taken = new HashSet<>();
         for (int i = 0; i < containers.size(); i++) {
@@ -51,7 +53,9 @@ final class ContainerPortRules {
         }
     }
 
-    /** On the host's network a container's port is the host's; a template may leave it to be filled in. */
+    /**
+     * With {@code hostNetwork}, requires each host port to equal its container port. A template may omit the host port.
+     */
     static void matchHostPorts(Field spec, boolean isPod, Rules rules) {
         if (!spec.get("hostNetwork").isTrue()) {
             return;

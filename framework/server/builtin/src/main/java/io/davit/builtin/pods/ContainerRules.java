@@ -7,7 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Containers, init containers and sidecars, and ephemeral containers. */
+/** Validates regular, init, sidecar and ephemeral containers. */
 final class ContainerRules {
 
     private static final int RESTART_RULES_MAX = 20;
@@ -47,7 +47,7 @@ final class ContainerRules {
             common(container, pod);
             restartPolicy(container, rules);
             unique(container, names, rules);
-            // Each stands alone, so messages take it for the first one.
+            // Each container is checked alone, so errors always show index 0.
             ContainerPortRules.hostPortsDiffer(List.of(container), all.path(), rules);
             if (Containers.isSidecar(container)) {
                 ProbeRules.lifecycle(container.get("lifecycle"), pod);
@@ -98,7 +98,7 @@ final class ContainerRules {
         }
     }
 
-    /** Images of pods have no blanks around them; templates may, as they always could. */
+    /** Rejects whitespace around an image name in a pod. Templates allow it for backward compatibility. */
     static void imageWithoutBlanks(Field container, Rules rules) {
         if (Checks.isBlankPadded(container.get("image").text())) {
             rules.invalid(container.get("image"), "must not have leading or trailing whitespace");

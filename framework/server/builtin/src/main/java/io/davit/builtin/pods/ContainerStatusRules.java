@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Checks the container statuses that a kubelet reports. */
+/** Validates the container statuses that a kubelet reports. */
 final class ContainerStatusRules {
 
     private static final String LAST = "ephemeralContainerStatuses";
@@ -16,7 +16,7 @@ final class ContainerStatusRules {
 
     private ContainerStatusRules() {}
 
-    /** A container that is done for good does not run again. */
+    /** Rejects the restart of a terminated container whose restart policy forbids it. */
     static void restarts(Field status, Field oldStatus, Field spec, Rules rules) {
         boolean anyMayRestartAll = Stream.of("initContainers", "containers")
                 .flatMap(list -> spec.get(list).items().stream())
@@ -68,7 +68,10 @@ final class ContainerStatusRules {
         return containers.stream().filter(each -> each.get("name").is(name)).findFirst();
     }
 
-    /** The first rule of its own that fits decides, then its own policy, then that of the pod. */
+    /**
+     * Returns whether the container may restart, according to its first matching restart rule, or else its own restart
+     * policy, or else the pod's.
+     */
     private static boolean mayRestart(Optional<Field> container, Field spec, long exitCode) {
         if (container.isEmpty()) {
             return false;
@@ -95,7 +98,9 @@ final class ContainerStatusRules {
                 || exitCodes.get("operator").is("NotIn") && !listed;
     }
 
-    /** @param system the operating system that the pod names; Linux when it names none */
+    /**
+     * @param system the pod's {@code spec.os}; Linux if it is not set
+     */
     static void users(Field status, String system, Rules rules) {
         for (String list : List.of("containerStatuses", "initContainerStatuses", LAST)) {
             for (Field container : status.get(list).items()) {
@@ -117,7 +122,7 @@ final class ContainerStatusRules {
         }
     }
 
-    /** The health of devices: of those that a container asks for, each once. */
+    /** Validates device health statuses: each must be unique and refer to a resource that the container requests. */
     static void resources(Field status, Field spec, Rules rules) {
         resources(status.get("containerStatuses"), spec.get("containers").items(), rules);
         resources(

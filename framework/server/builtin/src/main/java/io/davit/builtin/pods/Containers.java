@@ -4,12 +4,12 @@ import io.davit.builtin.rules.Field;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The containers of a pod of every sort. */
+/** Accessors for all types of containers in a pod spec. */
 final class Containers {
 
     private Containers() {}
 
-    /** Init containers, containers, ephemeral containers: the order in which messages visit them. */
+    /** Returns the init, regular and ephemeral containers, in the order in which they are validated. */
     static List<Field> all(Field spec) {
         List<Field> all = new ArrayList<>(spec.get("initContainers").items());
         all.addAll(spec.get("containers").items());
@@ -17,7 +17,7 @@ final class Containers {
         return all;
     }
 
-    /** A sidecar: an init container that goes on running. */
+    /** Returns whether an init container is a sidecar, which keeps running. */
     static boolean isSidecar(Field initContainer) {
         return initContainer.get("restartPolicy").is("Always");
     }

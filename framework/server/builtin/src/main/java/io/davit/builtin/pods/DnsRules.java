@@ -7,7 +7,7 @@ import io.davit.model.name.Names;
 import java.util.List;
 
 /**
- * Checks {@code dnsConfig}, {@code dnsPolicy} and {@code hostAliases} of a pod.
+ * Validates the {@code dnsConfig}, {@code dnsPolicy} and {@code hostAliases} of a pod.
  *
  * @see <a href="https://kubernetes.io/docs/concepts/services-networking/dns-pod-service/">DNS for Services and Pods</a>
  */

@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.Set;
 
 /**
- * Checks {@code fieldRef} and {@code resourceFieldRef}: the pod fields and container resources that the downward API offers.
+ * Validates the {@code fieldRef} and {@code resourceFieldRef} selectors of the downward API.
  *
  * @see <a href="https://kubernetes.io/docs/concepts/workloads/pods/downward-api/">Downward API</a>
  */

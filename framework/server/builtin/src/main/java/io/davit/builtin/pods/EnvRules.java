@@ -6,7 +6,7 @@ import io.davit.model.name.Names;
 import java.util.List;
 import java.util.Map;
 
-/** Environment variables and where their values come from. */
+/** Validates the {@code env} and {@code envFrom} of a container. */
 final class EnvRules {
 
     private static final List<String> SOURCES =

@@ -15,14 +15,17 @@ final class ImageName {
             + "(@[A-Za-z][A-Za-z0-9]*(?:[-_+.][A-Za-z][A-Za-z0-9]*)*:[0-9a-fA-F]{32,})?");
     private static final Pattern IDENTIFIER = Pattern.compile("[a-f0-9]{64}");
 
-    /** Longer ones are no names; and nothing is matched that would be much work. */
+    /** Longer strings are treated as invalid references, which bounds the cost of matching. */
     private static final int MOST = 1024;
 
     private static final int MAX_PATH_LENGTH = 255;
 
     private ImageName() {}
 
-    /** {@code Always} for the tag latest, written or meant; {@code IfNotPresent} for all others, and for what is no name. */
+    /**
+     * Returns {@code Always} if the tag is {@code latest}, explicitly or by default, and {@code IfNotPresent} for other
+     * tags and invalid references.
+     */
     static String pullPolicy(String image) {
         return isLatest(image) ? "Always" : "IfNotPresent";
     }

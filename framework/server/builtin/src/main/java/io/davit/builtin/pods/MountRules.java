@@ -7,7 +7,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/** Volumes in containers, mounted as directories or given as block devices. */
+/** Validates the {@code volumeMounts} and {@code volumeDevices} of a container. */
 final class MountRules {
 
     private MountRules() {}

@@ -3,7 +3,7 @@ package io.davit.builtin.pods;
 import io.davit.builtin.rules.Field;
 import io.davit.builtin.rules.Rules;
 
-/** Checks pod annotations that stand for fields, such as those for seccomp profiles. */
+/** Validates the pod annotations that Kubernetes interprets, such as those for seccomp profiles. */
 final class PodAnnotationRules {
 
     static final String MIRROR = "kubernetes.io/config.mirror";
@@ -41,7 +41,7 @@ final class PodAnnotationRules {
     }
 
     private static boolean isCost(String text) {
-        // A plus and leading noughts have more than one spelling for the same number: the API takes none of them.
+        // Kubernetes rejects a plus sign and leading zeros, so that each number has only one form.
         if (!text.equals("0") && !text.matches("-?[1-9][0-9]*")) {
             return text.isEmpty();
         }
@@ -81,7 +81,7 @@ final class PodAnnotationRules {
         }
     }
 
-    /** Where an annotation and a field say the same thing, they must say the same. */
+    /** Checks that annotations agree with their equivalent fields. */
     static void matchFields(Field annotations, Field spec, Rules rules) {
         match(annotations.key(SECCOMP_POD), spec.get("securityContext").get("seccompProfile"), "seccomp", rules);
         for (Field container : Containers.all(spec)) {
@@ -133,12 +133,12 @@ final class PodAnnotationRules {
                 }
             }
             default -> {
-                // The type itself is refused elsewhere.
+                // An invalid type is reported elsewhere.
             }
         }
     }
 
-    /** Annotations that cannot come, change or go. */
+    /** Rejects adding, changing or removing immutable annotations. */
     static void checkUpdate(Field annotations, Field old, Rules rules) {
         for (Field.Entry before : old.entries()) {
             Field now = annotations.key(before.key());

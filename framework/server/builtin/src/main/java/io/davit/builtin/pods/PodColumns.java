@@ -15,8 +15,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Rows of pods. The status is one word for what matters most: the phase or its reason, then what holds up the init containers,
- * then what the containers are at, then the pod's end.
+ * Table columns for pods. The status column starts from the phase or reason, which is overridden in turn by the state
+ * of the init containers, the state of the containers, and deletion.
  */
 final class PodColumns {
 
@@ -82,7 +82,7 @@ final class PodColumns {
         };
     }
 
-    /** What is found by walking over the container statuses once. */
+    /** The values computed in one pass over the container statuses. */
     private static final class State {
 
         private final ObjectNode pod;
@@ -127,7 +127,7 @@ final class PodColumns {
             }
         }
 
-        /** Whether some init container is not done yet. */
+        /** Processes the init containers, and returns whether one has not finished. */
         private boolean initContainers() {
             JsonNode specs = Read.at(pod, "spec", "initContainers");
             containers = Read.at(pod, "spec", "containers").size();
@@ -181,7 +181,10 @@ final class PodColumns {
             return Read.textOr(code, terminated, "reason");
         }
 
-        /** From the last to the first, so that the first container has the last word. Init containers that ended no longer count. */
+        /**
+         * Processes the containers in reverse order, so that the first one determines the status. Completed init
+         * containers no longer count.
+         */
         private void mainContainers() {
             restarts = sidecarRestarts;
             lastRestart = lastSidecarRestart;

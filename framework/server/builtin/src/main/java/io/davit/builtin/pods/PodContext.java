@@ -6,15 +6,15 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What the rules of a container need to know about its pod.
+ * The pod-level information that container validation needs.
  *
  * @param isPod whether the spec belongs to a pod and not to a template
  * @param volumes the valid volumes by name
- * @param claims names of resource claims
+ * @param claims the names of the pod's resource claims
  */
 record PodContext(Field spec, boolean isPod, Map<String, Field> volumes, Set<String> claims, Rules rules) {
 
-    /** Containers see the host's users unless the pod has its own. */
+    /** Returns whether the pod uses the host's user namespace, which is the default. */
     boolean hostUsers() {
         Field own = spec.get("hostUsers");
         return own.isAbsent() || own.isTrue();

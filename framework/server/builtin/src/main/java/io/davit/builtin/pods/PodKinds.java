@@ -4,7 +4,7 @@ import io.davit.builtin.kind.BuiltInKind;
 import java.time.Clock;
 import java.util.List;
 
-/** Pods, their templates and bindings. */
+/** Declares Pod, PodTemplate and Binding. */
 public final class PodKinds {
 
     private PodKinds() {}

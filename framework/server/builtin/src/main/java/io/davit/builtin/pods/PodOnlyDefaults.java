@@ -6,7 +6,9 @@ import io.davit.model.json.Json;
 import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
-/** What is filled in for pods, and not for templates of pods; {@link PodSpecDefaults} has what both get. */
+/**
+ * Sets the defaults that apply to pods but not to pod templates. {@link PodSpecDefaults} sets those that apply to both.
+ */
 final class PodOnlyDefaults {
 
     private PodOnlyDefaults() {}
@@ -33,7 +35,7 @@ final class PodOnlyDefaults {
         }
     }
 
-    /** One address and a list of them say the same: the one wins, and is the first of the list. */
+    /** Keeps {@code podIP} equal to the first entry of {@code podIPs}. If they differ, {@code podIP} wins. */
     private static void addresses(ObjectNode status) {
         String first = status.path("podIPs").path(0).path("ip").asString("");
         String address = status.path("podIP").asString("");
@@ -44,7 +46,7 @@ final class PodOnlyDefaults {
         }
     }
 
-    /** A limit without a request is a request too. */
+    /** Defaults each missing request to the corresponding limit. */
     private static void requestsFromLimits(ObjectNode container) {
         ObjectNode resources = Fill.existing(container, "resources");
         ObjectNode limits = Fill.existing(resources, "limits");
@@ -68,7 +70,10 @@ final class PodOnlyDefaults {
         }
     }
 
-    /** Where the pod as a whole has limits, it requests what its containers do, or else the limits. */
+    /**
+     * If pod-level limits are set, defaults the pod-level requests to the containers' aggregate requests, or else to
+     * the limits.
+     */
     private static void podRequests(ObjectNode spec) {
         ObjectNode resources = Fill.existing(spec, "resources");
         ObjectNode limits = Fill.existing(resources, "limits");

@@ -9,7 +9,7 @@ import io.davit.model.error.FieldErrors;
 import io.davit.model.meta.Meta;
 import tools.jackson.databind.node.ObjectNode;
 
-/** A part of a pod that is written through a path of its own. */
+/** The strategy for a pod subresource. */
 final class PodPartStrategy extends SubresourceStrategy {
 
     private final Part part;
@@ -19,10 +19,10 @@ final class PodPartStrategy extends SubresourceStrategy {
         this.part = part;
     }
 
-    /** What one such path takes over, and what is wrong with that. */
+    /** Defines which fields a subresource changes, and validates the change. */
     sealed interface Part permits PodStatusPart, EphemeralContainersPart, ResizePart {
 
-        /** Brings everything but the part back to what it was. */
+        /** Resets all fields that the subresource cannot change to their old values. */
         void prepare(ObjectNode pod, ObjectNode old);
 
         void check(Field pod, Field old, Rules rules);
@@ -44,7 +44,10 @@ final class PodPartStrategy extends SubresourceStrategy {
         part.check(Field.of(pod), Field.of(old), Rules.into(errors));
     }
 
-    /** Replaces the content of a pod with that of another but for what names its version. */
+    /**
+     * Replaces the content of a pod with that of the old one, except for {@code resourceVersion} and {@code
+     * managedFields}.
+     */
     static void restore(ObjectNode pod, ObjectNode old) {
         String version = Meta.of(pod).resourceVersion();
         ObjectNode managed = Meta.of(pod).node();

@@ -11,9 +11,10 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Changing the cpu and memory of a running pod.
+ * Validates an in-place resize of a pod's CPU and memory.
  *
- * @see <a href="https://kubernetes.io/docs/tasks/configure-pod-container/resize-container-resources/">Resize CPU and memory</a>
+ * @see <a href="https://kubernetes.io/docs/tasks/configure-pod-container/resize-container-resources/">Resize CPU and
+ *     memory</a>
  */
 final class PodResizeRules {
 
@@ -21,7 +22,7 @@ final class PodResizeRules {
 
     private PodResizeRules() {}
 
-    /** Whether a resize of this pod is out of the question; says why. */
+    /** Returns whether this pod cannot be resized at all, and if so reports the reason. */
     static boolean impossible(Field old, Rules rules) {
         String why = "";
         if (old.get("metadata")
@@ -144,7 +145,7 @@ final class PodResizeRules {
         return Same.same(now, before);
     }
 
-    /** The container with its old cpu and memory. */
+    /** Returns the container with its CPU and memory reset to the old values. */
     private static ObjectNode undone(Field container, Field old) {
         ObjectNode copy = copy(container);
         ObjectNode resources = Fill.object(copy, "resources");

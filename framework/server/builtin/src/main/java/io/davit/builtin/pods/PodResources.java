@@ -10,12 +10,15 @@ final class PodResources {
 
     private PodResources() {}
 
-    /** The highest requests at any time: all containers and sidecars together, or one init container with the sidecars started before it. */
+    /**
+     * Returns the effective requests: the greater of all containers plus sidecars, and any init container plus the
+     * sidecars that start before it.
+     */
     static Map<String, Quantity> aggregateRequests(Field spec) {
         return aggregate(spec, "requests");
     }
 
-    /** The same of {@code requests} or {@code limits}. */
+    /** Aggregates either {@code requests} or {@code limits}, like {@link #aggregateRequests}. */
     static Map<String, Quantity> aggregate(Field spec, String side) {
         Map<String, Quantity> running = new TreeMap<>();
         spec.get("containers").items().forEach(container -> add(running, amounts(container, side)));

@@ -7,7 +7,9 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** What is filled in for every spec of a pod, alone or in a template; {@link PodOnlyDefaults} has what only a pod itself gets. */
+/**
+ * Sets the defaults of a pod spec, in a pod or a template. {@link PodOnlyDefaults} sets those that apply only to pods.
+ */
 public final class PodSpecDefaults {
 
     private static final List<String> PROBES = List.of("livenessProbe", "readinessProbe", "startupProbe");
@@ -29,7 +31,7 @@ public final class PodSpecDefaults {
         resources(Fill.existing(spec, "resources"));
     }
 
-    /** Two names for one thing: the old one follows the new one. */
+    /** Keeps the deprecated {@code serviceAccount} in sync with {@code serviceAccountName}, which takes precedence. */
     private static void serviceAccount(ObjectNode spec) {
         String name = spec.path("serviceAccountName").asString("");
         String old = spec.path("serviceAccount").asString("");
@@ -114,7 +116,7 @@ public final class PodSpecDefaults {
         }
     }
 
-    /** Resources are counted in thousandths; anything finer is rounded up. */
+    /** Rounds quantities up to milli-units. */
     private static void round(ObjectNode owner, String field) {
         ObjectNode list = Fill.existing(owner, field);
         if (list == null) {

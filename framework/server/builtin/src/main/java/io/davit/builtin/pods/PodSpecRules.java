@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The spec of a pod, alone or in a template, in the order in which the API tells what is wrong.
+ * Validates a pod spec, in a pod or a template, and reports errors in the same order as kube-apiserver.
  *
  * @see <a href="https://kubernetes.io/docs/reference/kubernetes-api/workload-resources/pod-v1/#PodSpec">PodSpec</a>
  */
@@ -18,7 +18,9 @@ final class PodSpecRules {
 
     private PodSpecRules() {}
 
-    /** {@code podName} is empty in templates and where there is none yet. */
+    /**
+     * @param podName empty for a template, and for a pod that has no name yet
+     */
     static void check(Field spec, boolean isPod, String podName, FieldErrors errors) {
         Rules rules = Rules.into(errors);
         if (spec.get("terminationGracePeriodSeconds").isAbsent()) {

@@ -8,7 +8,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
-/** A pod's status, as its kubelet writes it. Labels and annotations may change with it. */
+/** The {@code status} subresource of a pod. It can also change labels and annotations. */
 record PodStatusPart() implements PodPartStrategy.Part {
 
     @Override

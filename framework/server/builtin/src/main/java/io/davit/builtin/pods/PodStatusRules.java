@@ -10,7 +10,7 @@ import io.davit.model.name.Names;
 import java.util.List;
 import java.util.Set;
 
-/** Checks the pod status that a kubelet reports. */
+/** Validates the pod status that a kubelet reports. */
 final class PodStatusRules {
 
     private static final Set<String> SYSTEM_CONDITIONS = Set.of("PodScheduled", "Ready", "Initialized");
@@ -62,7 +62,7 @@ final class PodStatusRules {
         }
     }
 
-    /** What is wrong with an address that was there before stays. */
+    /** Validates IP addresses, tolerating invalid ones that were already stored. */
     private static void addresses(Field addresses, String type, Field before, Rules rules) {
         List<String> known =
                 before.items().stream().map(each -> each.get("ip").text()).toList();

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Pods. */
+/** Defaults, validation and graceful deletion for pods. */
 final class PodStrategy extends KindStrategy implements DeletionRules, EarlyWarnings {
 
     private final Clock clock;
@@ -49,7 +49,7 @@ final class PodStrategy extends KindStrategy implements DeletionRules, EarlyWarn
         MatchLabelKeys.merge(pod);
     }
 
-    /** The condition of a pod that is not looked at yet. */
+    /** Returns the conditions of a pod that has scheduling gates. */
     private ArrayNode gated() {
         return Json.array()
                 .add(Json.object()
@@ -94,7 +94,7 @@ final class PodStrategy extends KindStrategy implements DeletionRules, EarlyWarn
         PodUpdateRules.check(pod.get("spec"), Field.of(old).get("spec"), rules);
     }
 
-    /** What is right for a pod at any time. */
+    /** Runs the validation that applies to both create and update. */
     static void metadataAndSpec(Field pod, String name, Rules rules) {
         Field spec = pod.get("spec");
         PodAnnotationRules.check(pod.get("metadata").get("annotations"), spec, rules);
@@ -124,7 +124,7 @@ final class PodStrategy extends KindStrategy implements DeletionRules, EarlyWarn
         AppArmor.warn(Field.of(pod), warn);
     }
 
-    /** Only new pods are warned about: people hardly update pods, and kubelets do often. */
+    /** Warns only on create, because most pod updates come from kubelets and not from users. */
     @Override
     public void warnings(ObjectNode pod, @Nullable ObjectNode old, Consumer<String> warn) {
         if (old == null) {

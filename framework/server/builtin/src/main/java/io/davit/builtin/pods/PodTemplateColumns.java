@@ -4,7 +4,7 @@ import io.davit.kinds.table.Columns;
 import io.davit.kinds.table.Read;
 import io.davit.kinds.table.TablePrinter;
 
-/** PodTemplates as rows. */
+/** Table columns for PodTemplates. */
 final class PodTemplateColumns {
 
     private PodTemplateColumns() {}

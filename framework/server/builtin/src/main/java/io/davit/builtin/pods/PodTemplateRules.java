@@ -4,7 +4,7 @@ import io.davit.builtin.rules.Field;
 import io.davit.builtin.rules.Rules;
 import io.davit.model.error.FieldErrors;
 
-/** The template of a pod, as workloads carry it. */
+/** Validates the pod template of a workload. */
 public final class PodTemplateRules {
 
     private PodTemplateRules() {}
@@ -21,7 +21,7 @@ public final class PodTemplateRules {
         }
     }
 
-    /** Its labels and annotations. Messages leave metadata out of their path. */
+    /** Validates the template's labels and annotations. As in Kubernetes, error paths omit {@code metadata}. */
     public static void metadata(Field template, Rules rules) {
         Field metadata = template.get("metadata");
         rules.labels(metadata.get("labels").as(template.get("labels").path()));
@@ -31,7 +31,10 @@ public final class PodTemplateRules {
         PodAnnotationRules.check(annotations, template.get("spec"), rules);
     }
 
-    /** Pods of this workload live on: they restart always, and have no deadline. {@code kind} is named in the message. */
+    /**
+     * Requires {@code restartPolicy: Always} and no {@code activeDeadlineSeconds}, for long-running workloads. {@code
+     * kind} appears in the message.
+     */
     public static void restartsAlways(Field template, String kind, Rules rules) {
         Field policy = template.get("spec").get("restartPolicy");
         if (!policy.is("Always")) {

@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
-/** PodTemplates: a template that stands by itself. */
+/** Defaults and validation for PodTemplate objects. */
 final class PodTemplateStrategy extends KindStrategy {
 
     PodTemplateStrategy() {

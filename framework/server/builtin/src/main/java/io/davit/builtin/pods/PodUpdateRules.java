@@ -16,9 +16,10 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What may change in a pod once it exists.
+ * Validates pod updates, which may change only a few fields.
  *
- * @see <a href="https://kubernetes.io/docs/concepts/workloads/pods/#pod-update-and-replacement">Pod update and replacement</a>
+ * @see <a href="https://kubernetes.io/docs/concepts/workloads/pods/#pod-update-and-replacement">Pod update and
+ *     replacement</a>
  */
 final class PodUpdateRules {
 
@@ -115,7 +116,10 @@ final class PodUpdateRules {
         }
     }
 
-    /** The new spec with the old values of everything that may change: what then still differs may not. */
+    /**
+     * Returns the new spec with all mutable fields reset to their old values, so that any remaining difference is
+     * forbidden.
+     */
     private static ObjectNode withAllowedChangesUndone(Field spec, Field old) {
         ObjectNode allowed = copy(spec);
         for (String list : List.of("containers", "initContainers")) {
@@ -136,7 +140,7 @@ final class PodUpdateRules {
         return allowed;
     }
 
-    /** A pod that still waits at its gates may be told more precisely where it has to run. */
+    /** Allows a pod with scheduling gates to narrow its node selector and node affinity. */
     private static void gatedPod(ObjectNode allowed, ObjectNode before, Field spec, Rules rules) {
         JsonNode selector = before.get("nodeSelector");
         if (!Same.same(allowed.get("nodeSelector"), selector)) {
@@ -222,7 +226,7 @@ final class PodUpdateRules {
         return true;
     }
 
-    /** Ephemeral containers come and stay as they are. */
+    /** Allows ephemeral containers to be added, but not changed or removed. */
     static void ephemeralContainers(Field spec, Field old, Rules rules) {
         Map<String, Field> now = new HashMap<>();
         Field all = spec.get("ephemeralContainers");

@@ -28,7 +28,10 @@ public final class PodWarnings {
     private static final String REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution";
     private static final String PREFERRED = "preferredDuringSchedulingIgnoredDuringExecution";
 
-    /** A port is compared with so many others of its number: their pairs grow fast, and no answer carries the warnings of more. */
+    /**
+     * The maximum number of duplicates that a port is compared with. The pairs grow quadratically, and a response
+     * cannot carry more warnings anyway.
+     */
     private static final int MOST_OTHERS = 64;
 
     private final Field spec;
@@ -47,7 +50,7 @@ public final class PodWarnings {
         new PodWarnings(pod, true, warn).all();
     }
 
-    /** Warnings about a template; its place in the object is the beginning of their paths. */
+    /** Adds the warnings for a pod template, with paths relative to the enclosing object. */
     public static void template(Field template, Consumer<String> warn) {
         new PodWarnings(template, false, warn).all();
     }
@@ -174,7 +177,7 @@ public final class PodWarnings {
         }
     }
 
-    /** A second definition is fine as long as it builds on the first. */
+    /** Warns about a redefined environment variable, unless the new value refers to the previous one. */
     private void hiddenVariables(Field env) {
         Set<String> seen = new HashSet<>();
         for (Field variable : env.items()) {

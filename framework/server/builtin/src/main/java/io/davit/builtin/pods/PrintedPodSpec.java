@@ -7,7 +7,7 @@ import java.util.List;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Prints pod specs in messages the way upstream does. */
+/** Formats pod specs for error messages as kube-apiserver does. */
 public final class PrintedPodSpec {
 
     private static final List<String> MOVED =
@@ -25,7 +25,7 @@ public final class PrintedPodSpec {
         return Shown.of("PodTemplateSpec", copy);
     }
 
-    /** What differs between two specs, line by line. */
+    /** Returns a line-by-line diff of two specs. */
     static String difference(JsonNode before, JsonNode after) {
         return Shown.difference("PodSpec", moved(before), moved(after));
     }

@@ -6,7 +6,7 @@ import io.davit.model.name.Names;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Probes and lifecycle hooks. */
+/** Validates probes and lifecycle hooks. */
 final class ProbeRules {
 
     private ProbeRules() {}
@@ -63,7 +63,7 @@ final class ProbeRules {
         }
     }
 
-    /** Exactly one way to handle; {@code pod} is needed where that may be to sleep. */
+    /** Requires exactly one handler type. {@code pod} is needed only if {@code sleep} is allowed. */
     private static void handler(Field handler, List<String> kinds, @Nullable PodContext pod, Rules rules) {
         int handlers = 0;
         for (String kind : kinds) {

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Checks projected volumes.
+ * Validates projected volumes.
  *
  * @see <a href="https://kubernetes.io/docs/concepts/storage/projected-volumes/">Projected volumes</a>
  */
@@ -64,7 +64,10 @@ final class ProjectedVolumeRules {
         }
     }
 
-    /** Two sources of one volume cannot write the same file; {@code shown} names the second in the message. */
+    /**
+     * Rejects a file path that another source of the volume already uses. {@code shown} is the value in the error
+     * message.
+     */
     private static void path(String path, String shown, Field projected, Set<String> paths, Rules rules) {
         if (!path.isEmpty() && !paths.add(path)) {
             rules.errors().invalid(projected.path(), shown.isEmpty() ? path : shown, "conflicting duplicate paths");
@@ -75,7 +78,7 @@ final class ProjectedVolumeRules {
         source.get("items").items().forEach(file -> downwardFile(file.as(source.path()), rules));
     }
 
-    /** The path of messages is the volume's: upstream does not number the files. */
+    /** Validates a downward API item. As in Kubernetes, error paths have no item index. */
     private static void downwardFile(Field file, Rules rules) {
         rules.needed(file.get("path"));
         Checks.relativeAndNotReserved(file.get("path"), rules);

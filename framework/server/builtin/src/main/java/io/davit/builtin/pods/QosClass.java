@@ -20,7 +20,8 @@ public final class QosClass {
     private QosClass() {}
 
     /**
-     * {@code BestEffort} without any request or limit, {@code Guaranteed} when every container's limits equal its requests, else {@code Burstable}.
+     * Returns {@code BestEffort} if there are no requests or limits, {@code Guaranteed} if every container's limits
+     * equal its requests, and {@code Burstable} otherwise.
      */
     public static String of(Field spec) {
         Field ofPod = spec.get("resources");
@@ -45,7 +46,7 @@ public final class QosClass {
         return guaranteed && requests.equals(limits) ? "Guaranteed" : "Burstable";
     }
 
-    /** Answers how many of the resources that count are more than 0. */
+    /** Adds the QoS-relevant quantities to the sums, and returns how many of them are positive. */
     private static int add(Map<String, Quantity> sums, Field list) {
         int found = 0;
         for (Field.Entry entry : list.entries()) {

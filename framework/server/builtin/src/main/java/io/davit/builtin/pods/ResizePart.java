@@ -6,7 +6,7 @@ import io.davit.builtin.rules.Rules;
 import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The resources of a running pod's containers, and what a change of them costs. */
+/** The {@code resize} subresource of a pod, which changes container resources and resize policies. */
 record ResizePart() implements PodPartStrategy.Part {
 
     private static final List<String> LISTS = List.of("containers", "initContainers");

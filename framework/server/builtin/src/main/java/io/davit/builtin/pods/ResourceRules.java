@@ -12,19 +12,22 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Limits and requests: that no request is above its limit, and that containers fit their pod. */
+/**
+ * Validates resource requests and limits: a request must not exceed its limit, and containers must fit within pod-level
+ * resources.
+ */
 final class ResourceRules {
 
     private static final String HUGE_PAGES = "hugepages-";
 
     private ResourceRules() {}
 
-    /** Resources of a container. */
+    /** Validates the resources of a container. */
     static void check(Field resources, Set<String> claims, Rules rules) {
         check(resources, claims, false, rules);
     }
 
-    /** Resources of a pod as a whole. */
+    /** Validates pod-level resources. */
     static void checkPod(Field spec, Set<String> claims, Rules rules) {
         Field resources = spec.get("resources");
         if (resources.isAbsent()) {
@@ -47,7 +50,7 @@ final class ResourceRules {
         });
         List<Field> containers = spec.get("containers").items();
         for (int i = 0; i < containers.size(); i++) {
-            // the API tells of them in a place below the pod's resources
+            // Kubernetes reports these errors under the path of the pod's resources.
             FieldPath place = resources.path().child("containers").index(i);
             for (Field.Entry limit :
                     containers.get(i).get("resources").get("limits").entries()) {
@@ -74,7 +77,7 @@ final class ResourceRules {
         }
     }
 
-    /** The overhead of a runtime class is checked as limits are. */
+    /** Validates the pod overhead with the same rules as limits. */
     static void checkOverhead(Field overhead, Rules rules) {
         for (Field.Entry entry : overhead.entries()) {
             Field value =

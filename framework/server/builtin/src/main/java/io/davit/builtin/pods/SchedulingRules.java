@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Where a pod may run: affinity, tolerations, spreading, and gates before all that.
+ * Validates a pod's affinity, tolerations, topology spread constraints and scheduling gates.
  *
  * @see <a href="https://kubernetes.io/docs/concepts/scheduling-eviction/">Scheduling, preemption and eviction</a>
  */
@@ -186,7 +186,8 @@ public final class SchedulingRules {
                     rules.errors().invalid(operator.path(), value, "value must be empty when `operator` is 'Exists'");
                 }
             }
-            // Comparing is known to the API, but not switched on: the words differ from those for an unknown operator.
+            // These operators are behind a disabled feature gate, so the message differs from that for an unknown
+            // operator.
             case "Lt", "Gt" ->
                 rules.errors().notSupported(operator.path(), operator.text(), List.of("Equal", "Exists", "Lt", "Gt"));
             default -> rules.oneOf(operator, "Equal", "Exists");
@@ -251,8 +252,8 @@ public final class SchedulingRules {
         Set<String> twice = new HashSet<>();
         selector.get("matchLabels").entries().forEach(label -> selected.add(label.key()));
         for (Field expression : selector.get("matchExpressions").items()) {
-            // The keys are merged into the selector on creation: a key of ours is there once, and twice if it was there
-            // before.
+            // The keys are merged into the selector on create, so a key appears twice only if the selector already had
+            // it.
             if (!selected.add(expression.get("key").text())) {
                 twice.add(expression.get("key").text());
             }

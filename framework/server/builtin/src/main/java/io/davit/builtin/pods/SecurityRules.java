@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Security contexts of pods and containers.
+ * Validates the security contexts of pods and containers.
  *
  * @see <a href="https://kubernetes.io/docs/tasks/configure-pod-container/security-context/">Security context</a>
  */
@@ -102,7 +102,7 @@ final class SecurityRules {
         }
     }
 
-    /** A setting of a namespace that the pod shares with the host would be a setting of the host. */
+    /** Rejects a sysctl in a kernel namespace that the pod shares with the host, because it would change the host. */
     private static void sysctlOfHost(Field spec, Field name, Rules rules) {
         String dotted = dotted(name.text());
         boolean ofNetwork = dotted.startsWith("net.");
@@ -117,7 +117,7 @@ final class SecurityRules {
         }
     }
 
-    /** The kernel reads slashes as separators when a slash comes before any dot. */
+    /** Normalizes a sysctl name to dots. Slashes are the separators if one precedes the first dot. */
     private static String dotted(String name) {
         int slash = name.indexOf('/');
         int dot = name.indexOf('.');
@@ -182,7 +182,7 @@ final class SecurityRules {
         rules.tooLong(local, APP_ARMOR_MAX);
     }
 
-    /** A pod with its own users cannot share what belongs to the host's. */
+    /** Rejects host namespaces in a pod with {@code hostUsers: false}. */
     static void ownUsers(Field spec, Rules rules) {
         if (!Checks.is(spec.get("hostUsers").value(), false)) {
             return;
@@ -193,7 +193,7 @@ final class SecurityRules {
         }
         for (String flag : new String[] {"hostPID", "hostIPC"}) {
             if (spec.get(flag).isTrue()) {
-                // The API names these two fields with a capital here.
+                // Kubernetes capitalizes these two field names here.
                 rules.errors().forbidden(spec.path().child("H" + flag.substring(1)), detail);
             }
         }

@@ -7,7 +7,7 @@ import io.davit.model.name.Names;
 import java.util.List;
 import java.util.function.Function;
 
-/** Names of signers of certificates: a domain of at least two labels, a slash, a path. */
+/** Validates certificate signer names: a domain of at least two labels, a slash, and a path. */
 public final class SignerNames {
 
     private static final int DOMAIN_MAX = 253;
@@ -41,7 +41,7 @@ public final class SignerNames {
         }
     }
 
-    /** Tells of the first label that is wrong. */
+    /** Reports the first invalid label. */
     private static void checkLabels(Field signer, String part, Function<String, List<String>> check, Rules rules) {
         for (String label : part.split("\\.", -1)) {
             List<String> wrong = check.apply(label);

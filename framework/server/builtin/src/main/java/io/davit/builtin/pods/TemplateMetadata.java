@@ -5,14 +5,14 @@ import io.davit.builtin.rules.Rules;
 import io.davit.model.name.Labels;
 import java.util.Locale;
 
-/** Labels and annotations that stand in a template. */
+/** Validates the labels and annotations of a template. */
 public final class TemplateMetadata {
 
     private static final int ANNOTATIONS_MAX = 256 * 1024;
 
     private TemplateMetadata() {}
 
-    /** Keys of annotations are qualified names, whatever the case; all of them together have a limit. */
+    /** Checks that annotation keys are qualified names, ignoring case, and that the total size is within the limit. */
     public static void annotations(Field annotations, Rules rules) {
         int size = 0;
         for (Field.Entry annotation : annotations.entries()) {

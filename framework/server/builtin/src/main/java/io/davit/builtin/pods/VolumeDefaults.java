@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import tools.jackson.databind.node.ObjectNode;
 
-/** What is filled in for volumes. */
+/** Sets the defaults of a pod's volumes. */
 final class VolumeDefaults {
 
     private static final int MODE = 0644;
@@ -56,7 +56,7 @@ final class VolumeDefaults {
         with(volume, "ephemeral", source -> with(source, "volumeClaimTemplate", template -> claim(template)));
     }
 
-    /** The claim of a template: a file system unless it says otherwise. */
+    /** Defaults the {@code volumeMode} of a PVC template to {@code Filesystem}. */
     static void claim(ObjectNode template) {
         Fill.pointer(Fill.object(template, "spec"), "volumeMode", "Filesystem");
     }

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Volumes of a pod: each of one type and with a name of its own.
+ * Validates a pod's volumes: each needs a unique name and exactly one source.
  *
  * @see <a href="https://kubernetes.io/docs/concepts/storage/volumes/">Volumes</a>
  */
@@ -20,7 +20,7 @@ final class VolumeRules {
     private static final String ONE_TYPE = "may not specify more than 1 volume type";
     private static final int ISCSI_NAME_MAX = 64;
 
-    /** Types in the order in which the API looks at them. */
+    /** The volume types, in the order in which Kubernetes validates them. */
     private static final List<String> TYPES = List.of(
             "emptyDir",
             "hostPath",
@@ -53,12 +53,14 @@ final class VolumeRules {
             "ephemeral",
             "image");
 
-    /** Types that messages call otherwise when there is one too many. */
+    /** The spellings that Kubernetes uses in the error for a second volume source. */
     private static final Map<String, String> CALLED = Map.of("cephfs", "cephFS", "downwardAPI", "downwarAPI");
 
     private VolumeRules() {}
 
-    /** Answers the valid volumes by name: mounts of others are not found. */
+    /**
+     * Validates the volumes and returns the valid ones by name. Mounts of invalid volumes are reported as not found.
+     */
     static Map<String, Field> check(Field volumes, boolean isPod, String podName, Rules rules) {
         Set<String> names = new HashSet<>();
         Set<String> claimsToCome = new HashSet<>();

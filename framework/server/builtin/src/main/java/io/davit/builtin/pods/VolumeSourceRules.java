@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** What a volume needs to be found, for each type that pods and PersistentVolumes both have; most are drivers of old. */
+/** Validates the volume sources that pods and PersistentVolumes share, most of which are legacy in-tree drivers. */
 public final class VolumeSourceRules {
 
     private static final Pattern IQN = Pattern.compile("iqn\\.\\d{4}-\\d{2}\\.([\\p{Alnum}\\-.]+)(:[^,;*&$|\\s]+)$");
@@ -27,17 +27,22 @@ public final class VolumeSourceRules {
         this.rules = rules;
     }
 
-    /** For a volume of a pod, whose secrets are in the namespace of the pod. */
+    /** Creates the validator for pod volumes, whose Secrets are in the pod's namespace. */
     static VolumeSourceRules ofPod(Rules rules) {
         return new VolumeSourceRules(false, rules);
     }
 
-    /** For a PersistentVolume, which is in no namespace and so has to name those of its secrets. */
+    /**
+     * Creates the validator for PersistentVolumes, which are cluster-scoped, so their Secret references need a
+     * namespace.
+     */
     public static VolumeSourceRules ofPersistentVolume(Rules rules) {
         return new VolumeSourceRules(true, rules);
     }
 
-    /** @param type the name of the field that {@code source} stands in */
+    /**
+     * @param type the name of the field that holds {@code source}
+     */
     public void check(String type, Field source) {
         switch (type) {
             case "hostPath" -> hostPath(source);

@@ -9,10 +9,10 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
-/** Volumes that no longer work, and files of a volume that get in each other's way. */
+/** Warns about deprecated or removed volume types, and about overlapping file paths in a volume. */
 final class VolumeWarnings {
 
-    /** In the order in which the API looks at a volume; the second text is the name in the message. */
+    /** The deprecated volume types in Kubernetes' order, mapped to their names in the warning. */
     private static final Map<String, String> GONE = gone();
 
     private static final Pattern LAST_SLASHES = Pattern.compile("/+$");

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * What Windows adds to pods, and what it does not know.
+ * Validates Windows-specific pod fields, and rejects fields that Windows does not support.
  *
  * @see <a href="https://kubernetes.io/docs/concepts/windows/intro/">Windows containers</a>
  */
@@ -86,7 +86,10 @@ final class WindowsRules {
         }
     }
 
-    /** Containers that run as processes of the host: all or none, and on the host's network. */
+    /**
+     * Validates HostProcess containers: either all containers or none must be one, and they require {@code
+     * hostNetwork}.
+     */
     static void hostProcess(Field spec, Rules rules) {
         Field ofPod = spec.get("securityContext").get("windowsOptions").get("hostProcess");
         int containers = 0;

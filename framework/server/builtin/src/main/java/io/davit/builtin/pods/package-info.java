@@ -1,4 +1,4 @@
-/** Pods and the templates of pods that other kinds carry: their defaults, their rules, and what may change. */
+/** Defaults and validation for pods and pod templates. */
 @NullMarked
 package io.davit.builtin.pods;
 

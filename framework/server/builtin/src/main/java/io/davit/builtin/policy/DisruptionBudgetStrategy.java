@@ -9,7 +9,7 @@ import io.davit.model.name.Names;
 import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Pod disruption budgets: how many pods must stay, or may go. */
+/** Validation for PodDisruptionBudgets. */
 final class DisruptionBudgetStrategy extends KindStrategy {
 
     DisruptionBudgetStrategy() {

@@ -4,7 +4,7 @@ import io.davit.kinds.table.Columns;
 import io.davit.kinds.table.Read;
 import io.davit.kinds.table.TablePrinter;
 
-/** Disruption budgets and priority classes as rows. */
+/** Table columns for PodDisruptionBudgets and PriorityClasses. */
 final class PolicyColumns {
 
     private PolicyColumns() {}

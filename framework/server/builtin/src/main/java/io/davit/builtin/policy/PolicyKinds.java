@@ -3,7 +3,7 @@ package io.davit.builtin.policy;
 import io.davit.builtin.kind.BuiltInKind;
 import java.util.List;
 
-/** PodDisruptionBudgets and PriorityClasses. */
+/** Declares PodDisruptionBudget and PriorityClass. */
 public final class PolicyKinds {
 
     private PolicyKinds() {}

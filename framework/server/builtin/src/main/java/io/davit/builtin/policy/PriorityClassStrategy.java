@@ -11,7 +11,7 @@ import io.davit.model.name.Names;
 import java.util.Map;
 import tools.jackson.databind.node.ObjectNode;
 
-/** PriorityClasses: the value is immutable, and the highest values are reserved for the system. */
+/** Validation for PriorityClasses. The value is immutable, and the highest values are reserved for the system. */
 final class PriorityClassStrategy extends KindStrategy {
 
     private static final long HIGHEST = 1_000_000_000;

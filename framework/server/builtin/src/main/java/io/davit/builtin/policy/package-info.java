@@ -1,4 +1,4 @@
-/** The rules of who goes first, and of how many may go at a time. */
+/** Strategies for PodDisruptionBudgets and PriorityClasses. */
 @NullMarked
 package io.davit.builtin.policy;
 

@@ -3,7 +3,7 @@ package io.davit.builtin.rbac;
 import io.davit.builtin.kind.BuiltInKind;
 import java.util.List;
 
-/** Roles and their bindings. */
+/** Declares Role, ClusterRole, RoleBinding and ClusterRoleBinding. */
 public final class RbacKinds {
 
     private RbacKinds() {}

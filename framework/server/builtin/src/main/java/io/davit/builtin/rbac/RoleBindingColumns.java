@@ -8,7 +8,7 @@ import java.util.List;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Role bindings as rows. */
+/** Table columns for RoleBindings and ClusterRoleBindings. */
 final class RoleBindingColumns {
 
     private RoleBindingColumns() {}

@@ -9,7 +9,7 @@ import io.davit.model.error.FieldErrors;
 import io.davit.model.name.Names;
 import tools.jackson.databind.node.ObjectNode;
 
-/** RoleBindings and ClusterRoleBindings: the role they bind stays the same. */
+/** Defaults and validation for RoleBindings and ClusterRoleBindings, whose {@code roleRef} is immutable. */
 final class RoleBindingStrategy extends KindStrategy {
 
     private static final String GROUP = "rbac.authorization.k8s.io";

@@ -9,7 +9,7 @@ import io.davit.model.name.Names;
 import io.davit.model.selector.LabelSelector;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Roles and ClusterRoles. */
+/** Validation for Roles and ClusterRoles. */
 final class RoleStrategy extends KindStrategy {
 
     private final boolean namespaced;

@@ -1,4 +1,4 @@
-/** The rules of roles and their bindings. */
+/** Strategies for the RBAC kinds. */
 @NullMarked
 package io.davit.builtin.rbac;
 

@@ -3,7 +3,7 @@ package io.davit.builtin.reviews;
 import io.davit.builtin.kind.BuiltInKind;
 import java.util.List;
 
-/** Reviews, which are answered and never stored. */
+/** Declares the authentication and authorization reviews, which are never stored. */
 public final class ReviewKinds {
 
     private ReviewKinds() {}

@@ -1,4 +1,4 @@
-/** Questions to the server that are answered and never stored. */
+/** Review kinds such as TokenReview and SubjectAccessReview, which are evaluated and never stored. */
 @NullMarked
 package io.davit.builtin.reviews;
 

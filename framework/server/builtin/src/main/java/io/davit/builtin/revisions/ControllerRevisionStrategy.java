@@ -7,7 +7,7 @@ import io.davit.model.error.FieldErrors;
 import io.davit.model.name.Names;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Controller revisions: data that never changes, with a number that does. */
+/** Validation for ControllerRevisions. The data is immutable, but the revision number may change. */
 public final class ControllerRevisionStrategy extends KindStrategy {
 
     ControllerRevisionStrategy() {

@@ -9,7 +9,7 @@ import java.util.Locale;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** ControllerRevisions as rows. */
+/** Table columns for ControllerRevisions. */
 final class RevisionColumns {
 
     private RevisionColumns() {}
@@ -22,7 +22,7 @@ final class RevisionColumns {
                 .build();
     }
 
-    /** The owner that controls the object, as kind and group with its name. */
+    /** Returns the kind, group and name of the object's controller owner. */
     private static String controller(ObjectNode object) {
         List<String> found = new ArrayList<>();
         for (JsonNode owner : Read.at(object, "metadata", "ownerReferences")) {

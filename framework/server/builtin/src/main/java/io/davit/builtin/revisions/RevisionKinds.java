@@ -3,7 +3,7 @@ package io.davit.builtin.revisions;
 import io.davit.builtin.kind.BuiltInKind;
 import java.util.List;
 
-/** ControllerRevisions. */
+/** Declares ControllerRevision. */
 public final class RevisionKinds {
 
     private RevisionKinds() {}

@@ -1,4 +1,4 @@
-/** The rules of the revisions that controllers keep. */
+/** The strategy for ControllerRevisions. */
 @NullMarked
 package io.davit.builtin.revisions;
 

@@ -8,17 +8,20 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** What is wrong with texts that should be addresses or blocks, in the words of the API; an empty list means nothing is. */
+/**
+ * Validates IP addresses and CIDRs. The validation methods return Kubernetes' error messages, or an empty list for a
+ * valid value.
+ */
 public final class Addresses {
 
     private Addresses() {}
 
-    /** {@code IPv4} or {@code IPv6}. */
+    /** Returns {@code IPv4} or {@code IPv6}. */
     public static String family(Ip address) {
         return address.isV6() ? "IPv6" : "IPv4";
     }
 
-    /** An address without leading zeros, and not IPv4 written as IPv6. */
+    /** Validates an IP address, rejecting leading zeros and IPv4-mapped IPv6 addresses. */
     public static List<String> address(String text) {
         Ip address = Ip.lenient(text);
         if (address == null) {
@@ -31,7 +34,7 @@ public final class Addresses {
                 isMapped(text, address) ? "must not be an IPv4-mapped IPv6 address" : "must not have leading 0s");
     }
 
-    /** An address whose text is the canonical one, as where it is used as a name. */
+    /** Validates an IP address that must be in canonical form, such as one that is used as a name. */
     public static List<String> canonicalAddress(String text) {
         Ip address = Ip.strict(text);
         if (address == null) {
@@ -41,7 +44,7 @@ public final class Addresses {
         return canonical.equals(text) ? List.of() : List.of("must be in canonical form (\"" + canonical + "\")");
     }
 
-    /** A block without leading zeros, IPv4 written as IPv6, or bits after the prefix. */
+    /** Validates a CIDR, rejecting leading zeros, IPv4-mapped IPv6 addresses, and host bits. */
     public static List<String> block(String text) {
         Cidr block = Cidr.lenient(text);
         if (block == null) {
@@ -69,7 +72,7 @@ public final class Addresses {
         return canonical.equals(text) ? List.of() : List.of("must be in canonical form (\"" + canonical + "\")");
     }
 
-    /** As {@link #block}, in the canonical text. */
+    /** Like {@link #block}, and requires the canonical form. */
     public static List<String> canonicalBlock(String text) {
         List<String> wrong = new ArrayList<>(block(text));
         Cidr block = Cidr.lenient(text);
@@ -79,7 +82,7 @@ public final class Addresses {
         return wrong;
     }
 
-    /** Addresses that no endpoint may have: unspecified, loopback, link-local. */
+    /** Rejects the addresses that endpoints must not have: unspecified, loopback and link-local. */
     public static List<String> special(String text) {
         Ip address = Ip.lenient(text);
         if (address == null) {
@@ -101,7 +104,7 @@ public final class Addresses {
         return wrong;
     }
 
-    /** Whether both families are among these addresses or blocks. */
+    /** Returns whether the addresses or CIDRs include both IP families. */
     public static boolean bothFamilies(Collection<String> texts) {
         Set<Boolean> six = new HashSet<>();
         for (String text : texts) {
@@ -113,7 +116,7 @@ public final class Addresses {
         return six.size() == 2;
     }
 
-    /** Whether two blocks can be understood, and have the same family. */
+    /** Returns whether both CIDRs are valid and of the same IP family. */
     public static boolean sameFamily(String block, String other) {
         Cidr one = Cidr.lenient(block);
         Cidr two = Cidr.lenient(other);
@@ -122,12 +125,12 @@ public final class Addresses {
                 && one.address().isV6() == two.address().isV6();
     }
 
-    /** Whether all of the other block lies in this one, and this one has more. */
+    /** Returns whether {@code other} is a strict subset of {@code block}. */
     public static boolean strictlyContains(Cidr block, Cidr other) {
         return other.length() > block.length() && block.contains(other.address());
     }
 
-    /** A warning about a text that is understood and yet not the canonical one; empty when it is fine. */
+    /** Returns a warning for an address that is valid but not canonical; otherwise an empty list. */
     public static List<String> addressWarning(String path, String text) {
         Ip address = Ip.lenient(text);
         if (address == null || address.toString().equals(text)) {
@@ -140,7 +143,7 @@ public final class Addresses {
                         + "\" will be considered invalid in a future Kubernetes release: use \"" + address + "\"");
     }
 
-    /** As {@link #addressWarning}, for a block. */
+    /** Like {@link #addressWarning}, for a CIDR. */
     public static List<String> blockWarning(String path, String text) {
         Cidr block = Cidr.lenient(text);
         if (block == null || block.toString().equals(text)) {

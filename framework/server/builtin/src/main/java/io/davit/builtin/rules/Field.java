@@ -12,12 +12,12 @@ import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A place in an object: the value there, which may be absent, and the path that leads to it. Reading below something absent gives
- * something absent; null counts as absent.
+ * A field of an object: its value, which may be absent, and its path. Null counts as absent, and the children of an
+ * absent field are absent.
  */
 public final class Field {
 
-    /** A value of a map and the key it has there. */
+    /** An entry of a map. */
     public record Entry(String key, Field value) {}
 
     private final JsonNode value;
@@ -28,7 +28,7 @@ public final class Field {
         this.path = path;
     }
 
-    /** The object itself. */
+    /** Returns the root of an object. */
     public static Field of(JsonNode object) {
         return new Field(object, FieldPath.root());
     }
@@ -49,12 +49,12 @@ public final class Field {
         return at;
     }
 
-    /** The value of a map's key; the path is {@code map[key]}. */
+    /** Returns the value of a map key, with the path {@code map[key]}. */
     public Field key(String key) {
         return new Field(value.get(key), path.key(key));
     }
 
-    /** The same value with another path. */
+    /** Returns the same value with another path. */
     public Field as(FieldPath other) {
         return new Field(value, other);
     }
@@ -63,12 +63,12 @@ public final class Field {
         return path;
     }
 
-    /** The value; a missing node when absent. */
+    /** Returns the value, or a missing node if it is absent. */
     public JsonNode value() {
         return value;
     }
 
-    /** Whether there is a value, be it an empty one. */
+    /** Returns whether the field has a value, even an empty one. */
     public boolean isPresent() {
         return !value.isMissingNode();
     }
@@ -77,7 +77,7 @@ public final class Field {
         return value.isMissingNode();
     }
 
-    /** Absent, an empty text, list or map, or the number 0: what Go takes for the zero value. */
+    /** Returns whether the field has Go's zero value: absent, 0, or an empty string, list or map. */
     public boolean isZero() {
         return value.isMissingNode()
                 || (value.isString() && value.stringValue().isEmpty())
@@ -86,7 +86,7 @@ public final class Field {
                 || (value.isBoolean() && !value.booleanValue());
     }
 
-    /** Empty when absent. */
+    /** Returns the string value; empty if absent. */
     public String text() {
         return value.isString() ? value.stringValue() : value.isValueNode() ? value.asString("") : "";
     }
@@ -95,7 +95,7 @@ public final class Field {
         return value.isString() && value.stringValue().equals(expected);
     }
 
-    /** 0 when absent. */
+    /** Returns the integer value; 0 if absent. */
     public long number() {
         return value.isNumber() ? value.longValue() : 0;
     }
@@ -108,7 +108,7 @@ public final class Field {
         return value.isContainer() ? value.size() : 0;
     }
 
-    /** The elements of a list. */
+    /** Returns the elements of a list. */
     public List<Field> items() {
         List<Field> all = new ArrayList<>(size());
         if (value.isArray()) {
@@ -119,12 +119,12 @@ public final class Field {
         return all;
     }
 
-    /** The elements of a list of texts. */
+    /** Returns the elements of a list of strings. */
     public List<String> texts() {
         return items().stream().map(Field::text).toList();
     }
 
-    /** The entries of a map, sorted by key, each with the path {@code map[key]}. */
+    /** Returns the entries of a map, sorted by key, each with the path {@code map[key]}. */
     public List<Entry> entries() {
         TreeMap<String, Field> sorted = new TreeMap<>();
         value.properties().forEach(e -> sorted.put(e.getKey(), new Field(e.getValue(), path.key(e.getKey()))));
@@ -133,22 +133,27 @@ public final class Field {
                 .toList();
     }
 
-    /** Zero when absent. */
+    /** Returns the value as a quantity; zero if absent. */
     public Quantity quantity() {
         return isAbsent() ? Quantity.ZERO : Quantity.parse(text());
     }
 
-    /** Whether both mean the same: numbers by size, absent and empty lists alike. */
+    /**
+     * Returns whether both values are semantically equal: numbers are compared by value, and an empty list equals an
+     * absent one.
+     */
     public boolean same(Field other) {
         return Same.same(value, other.value);
     }
 
-    /** The object at this place; null when there is none. */
+    /** Returns the value as an object, or null if it is not one. */
     public @Nullable ObjectNode object() {
         return value instanceof ObjectNode object ? object : null;
     }
 
-    /** What to show in a message: null for something absent. Empty lists and maps inside an object are left out. */
+    /**
+     * Returns the value for error messages, or null if it is absent. Empty lists and maps inside an object are omitted.
+     */
     public @Nullable Object shown() {
         if (isAbsent()) {
             return null;

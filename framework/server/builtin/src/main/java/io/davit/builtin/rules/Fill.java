@@ -8,7 +8,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Sets what is absent: the hand that defaults write with. Null, and an empty text, count as absent. */
+/** Sets default values for absent fields. Null and the empty string count as absent. */
 public final class Fill {
 
     private Fill() {}
@@ -19,7 +19,7 @@ public final class Fill {
         }
     }
 
-    /** As {@link #text} for what Go has a pointer to: an empty text is a value there. */
+    /** Like {@link #text}, for a Go pointer field, in which an empty string counts as set. */
     public static void pointer(ObjectNode at, String field, String value) {
         if (absent(at.get(field))) {
             at.put(field, value);
@@ -32,7 +32,7 @@ public final class Fill {
         }
     }
 
-    /** As {@link #number}, where 0 counts as absent too. */
+    /** Like {@link #number}, but 0 also counts as absent. */
     public static void positive(ObjectNode at, String field, int value) {
         JsonNode now = at.get(field);
         if (absent(now) || (now.isNumber() && now.longValue() == 0)) {
@@ -55,7 +55,7 @@ public final class Fill {
         }
     }
 
-    /** The object there, made when absent. */
+    /** Returns the object in a field, creating it if it is absent. */
     public static ObjectNode object(ObjectNode at, String field) {
         if (at.get(field) instanceof ObjectNode object) {
             return object;
@@ -65,12 +65,12 @@ public final class Fill {
         return made;
     }
 
-    /** The object there; null when there is none. */
+    /** Returns the object in a field, or null if there is none. */
     public static @Nullable ObjectNode existing(@Nullable ObjectNode at, String field) {
         return at != null && at.get(field) instanceof ObjectNode object ? object : null;
     }
 
-    /** The objects in a list. */
+    /** Returns the objects in a list field. */
     public static List<ObjectNode> objects(@Nullable JsonNode at, String field) {
         List<ObjectNode> all = new ArrayList<>();
         if (at != null && at.get(field) instanceof ArrayNode list) {
@@ -83,7 +83,7 @@ public final class Fill {
         return all;
     }
 
-    /** Takes a field from another object, or removes it when that has none. */
+    /** Copies a field from another object, or removes it if that object does not have it. */
     public static void keep(String field, ObjectNode object, @Nullable ObjectNode from) {
         JsonNode kept = from == null ? null : from.get(field);
         if (kept == null) {

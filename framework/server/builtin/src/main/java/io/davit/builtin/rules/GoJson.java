@@ -4,12 +4,12 @@ import io.davit.model.json.Json;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 
-/** Texts in objects that should be JSON, and what Go's reader says when they are not. */
+/** Validates JSON that is embedded in strings, with the error messages of Go's {@code encoding/json}. */
 public final class GoJson {
 
     private GoJson() {}
 
-    /** Why the text is no JSON object; empty when it is one. */
+    /** Returns the reason why the string is not a JSON object; empty if it is one. */
     public static String objectProblem(String text) {
         String syntax = new Scanner(text).problem();
         if (!syntax.isEmpty()) {
@@ -36,7 +36,7 @@ public final class GoJson {
         };
     }
 
-    /** Finds the first place where a text stops being JSON. */
+    /** Finds the first JSON syntax error. */
     private static final class Scanner {
 
         private static final String END = "unexpected end of JSON input";

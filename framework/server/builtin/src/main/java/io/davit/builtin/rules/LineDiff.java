@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** What differs between two texts, as a unified diff with three lines of context and no file names. */
+/** Computes a unified diff of two strings, with three lines of context and no file names. */
 final class LineDiff {
 
     /*
@@ -19,7 +19,7 @@ final class LineDiff {
     private static final int LONG = 200;
     private static final int DEEPEST = 500;
 
-    /** Lines that may be looked at: beyond, the rest counts as changed. A diff helps a reader, and no reader reads that far. */
+    /** The remaining budget of line comparisons. Once it is used up, the rest counts as changed. */
     private long effort = 3_000_000;
 
     private record Block(int a, int b, int size) {}
@@ -108,7 +108,7 @@ final class LineDiff {
         return steps;
     }
 
-    /** Runs of equal lines in order, neighbours joined, with an empty one at the end. */
+    /** Returns the merged runs of equal lines in order, followed by an empty sentinel. */
     private List<Block> blocks() {
         List<Block> found = new ArrayList<>();
         match(0, a.size(), 0, b.size(), 0, found);

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 
-/** Checks that many kinds share, in the words of the API; what is wrong is collected in the order of the calls. */
+/** Validation checks shared by many kinds. Errors have Kubernetes' messages, and are collected in call order. */
 public final class Rules {
 
     private final FieldErrors errors;
@@ -43,12 +43,12 @@ public final class Rules {
         errors.invalid(field.path(), field.shown(), detail);
     }
 
-    /** As {@link #invalid}, for a text that is shown as empty when absent. */
+    /** Like {@link #invalid}, but shows an absent value as an empty string. */
     public void invalidText(Field field, String detail) {
         errors.invalid(field.path(), field.text(), detail);
     }
 
-    /** Required unless the text is there; answers whether it is. */
+    /** Reports a Required error if the string is empty, and returns whether it is set. */
     public boolean needed(Field text) {
         if (text.text().isEmpty()) {
             required(text);
@@ -57,19 +57,19 @@ public final class Rules {
         return true;
     }
 
-    /** One message per thing wrong with the text; answers whether nothing is. */
+    /** Reports each error that {@code rule} finds in the string, and returns whether it is valid. */
     public boolean text(Field field, Function<String, List<String>> rule) {
         List<String> wrong = rule.apply(field.text());
         wrong.forEach(each -> invalidText(field, each));
         return wrong.isEmpty();
     }
 
-    /** The text must be there, and be right. */
+    /** Requires the string to be set and to satisfy {@code rule}. */
     public boolean neededText(Field field, Function<String, List<String>> rule) {
         return needed(field) && text(field, rule);
     }
 
-    /** One of these texts; they are printed in this order. */
+    /** Requires one of the supported values, which the error lists in the given order. */
     public boolean oneOf(Field field, String... supported) {
         boolean known = List.of(supported).contains(field.text());
         if (!known) {
@@ -101,12 +101,12 @@ public final class Rules {
         }
     }
 
-    /** A port number. */
+    /** Validates a port number. */
     public void port(Field field) {
         Names.portNumber(field.number()).forEach(wrong -> errors.invalid(field.path(), field.number(), wrong));
     }
 
-    /** A port's number or name. */
+    /** Validates a port number or name. */
     public void portNumberOrName(Field field) {
         if (field.value().isString()) {
             text(field, Names::portName);
@@ -123,7 +123,7 @@ public final class Rules {
         return same;
     }
 
-    /** As {@link #immutable}, for a text that is shown as empty when absent. */
+    /** Like {@link #immutable}, but shows an absent value as an empty string. */
     public boolean immutableText(Field now, Field before) {
         boolean same = now.text().equals(before.text());
         if (!same) {
@@ -132,7 +132,7 @@ public final class Rules {
         return same;
     }
 
-    /** Keys and values of a map of labels; all problems are told of the map. */
+    /** Validates the keys and values of a label map. All errors are reported at the map's path. */
     public void labels(Field labels) {
         for (Field.Entry label : labels.entries()) {
             Labels.key(label.key()).forEach(wrong -> errors.invalid(labels.path(), label.key(), wrong));
@@ -141,7 +141,7 @@ public final class Rules {
         }
     }
 
-    /** Something with {@code matchLabels} and {@code matchExpressions}. */
+    /** Validates a label selector's {@code matchLabels} and {@code matchExpressions}. */
     public void labelSelector(Field selector) {
         labels(selector.get("matchLabels"));
         for (Field expression : selector.get("matchExpressions").items()) {
@@ -171,12 +171,12 @@ public final class Rules {
         }
     }
 
-    /** A qualified name such as {@code example.com/name}. */
+    /** Validates a qualified name such as {@code example.com/name}. */
     public void qualifiedName(Field field) {
         text(field, Labels::key);
     }
 
-    /** Duplicates among texts. */
+    /** Reports duplicate strings. */
     public void noDuplicates(List<Field> items) {
         Set<String> seen = new HashSet<>();
         for (Field item : items) {
@@ -186,7 +186,7 @@ public final class Rules {
         }
     }
 
-    /** Conditions of the common kind: {@code type}, {@code status}, {@code reason}, {@code lastTransitionTime}. */
+    /** Validates a list of {@code metav1.Condition}s. */
     public void conditions(Field conditions) {
         Set<String> types = new HashSet<>();
         for (Field condition : conditions.items()) {

@@ -14,7 +14,10 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/** Equality of trees as the API means it: numbers by size, absent, null, an empty list and an empty map alike. */
+/**
+ * Compares JSON trees like Kubernetes' {@code equality.Semantic}: numbers by value, and absent, null, an empty list and
+ * an empty map as equal.
+ */
 public final class Same {
 
     private Same() {}
@@ -29,7 +32,7 @@ public final class Same {
 
         static {
             TypeTable.get().structs().forEach(MapNames::add);
-            // a struct in RuntimeClass alone, of which nothing compares it
+            // Only RuntimeClass has a struct of this name, and it is never compared.
             STRUCT_SIBLINGS.remove("overhead");
         }
 

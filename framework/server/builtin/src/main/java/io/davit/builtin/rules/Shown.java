@@ -24,9 +24,10 @@ import tools.jackson.databind.node.NullNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Values as the API's messages show them: every field of the type in its order, with a capital, absent ones included.
+ * Formats values for error messages as kube-apiserver prints its Go structs: every field in declaration order, with a
+ * capitalized name, even if it is absent.
  *
- * <p>The types are data: {@code shapes.txt} beside this class explains its lines.
+ * <p>The struct layouts are in the resource {@code shapes.txt}, which documents its own syntax.
  */
 public final class Shown {
 
@@ -36,17 +37,17 @@ public final class Shown {
 
     private Shown() {}
 
-    /** The shown form of a value of the type; null for an absent value. */
+    /** Formats a value of the type; returns null for an absent value. */
     public static JsonNode of(String type, @Nullable JsonNode value) {
         return value == null || value.isNull() ? NullNode.instance : struct(type, value);
     }
 
-    /** The shown form of a list of values of the type; null for an absent list. */
+    /** Formats a list of values of the type; returns null for an absent list. */
     public static JsonNode listOf(String type, @Nullable JsonNode values) {
         return list(type, values);
     }
 
-    /** What differs between the shown forms of two values, line by line; empty when nothing does. */
+    /** Returns a line-by-line diff of two formatted values; empty if they are equal. */
     public static String difference(String type, @Nullable JsonNode before, @Nullable JsonNode after) {
         JsonNode was = of(type, before);
         JsonNode is = of(type, after);
@@ -97,7 +98,7 @@ public final class Shown {
         };
     }
 
-    /** Label selectors are shown as they are published: empty parts are left out. */
+    /** Formats a label selector in its JSON form, without empty fields. */
     private static JsonNode selector(JsonNode value) {
         if (!(value instanceof ObjectNode object) || !SELECTOR_FIELDS.containsAll(object.propertyNames())) {
             return value;
@@ -118,7 +119,7 @@ public final class Shown {
         return shown;
     }
 
-    /** Maps are shown in the order of their keys. */
+    /** Sorts a map by key. */
     private static JsonNode sorted(JsonNode value) {
         if (!value.isObject()) {
             return value;

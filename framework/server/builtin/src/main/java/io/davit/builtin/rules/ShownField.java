@@ -10,12 +10,12 @@ import tools.jackson.databind.node.NullNode;
 import tools.jackson.databind.node.StringNode;
 
 /**
- * One field of a type as messages show it.
+ * One field of a Go struct, as error messages print it.
  *
- * @param name as shown
- * @param json as published
- * @param type the type of a struct, a pointer or a list's elements, else empty
- * @param optional whether an absent value is shown as null
+ * @param name the Go field name
+ * @param json the JSON field name
+ * @param type the type of a struct, a pointer or a list's elements; otherwise empty
+ * @param optional whether an absent value is printed as null
  */
 record ShownField(String name, String json, Kind kind, String type, boolean optional) {
 
@@ -56,7 +56,7 @@ record ShownField(String name, String json, Kind kind, String type, boolean opti
         return new ShownField(name, json, optional ? Kind.POINTER : Kind.STRUCT, bare, optional);
     }
 
-    /** Whether its own fields are shown in its place. */
+    /** Returns whether this is an embedded struct whose fields are printed inline. */
     boolean flattened() {
         return name.equals("*");
     }
@@ -74,7 +74,10 @@ record ShownField(String name, String json, Kind kind, String type, boolean opti
         };
     }
 
-    /** The published name: a leading run of capitals goes down up to the last before a small letter (DNSPolicy: dnsPolicy). */
+    /**
+     * Derives the JSON name by lowercasing the leading word or acronym, so that {@code DNSPolicy} becomes {@code
+     * dnsPolicy}.
+     */
     static String lowerFirst(String name) {
         int run = 0;
         while (run < name.length() && Character.isUpperCase(name.charAt(run))) {

@@ -1,4 +1,7 @@
-/** What defaults and validation of all built-in kinds are written with: fields with their paths, common rules, and values as messages show them. */
+/**
+ * Building blocks for the defaults and validation of built-in kinds: field access with paths, shared checks, and
+ * formatting for error messages.
+ */
 @NullMarked
 package io.davit.builtin.rules;
 

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Set;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Checks {@code clusterIPs}, {@code ipFamilies} and {@code ipFamilyPolicy} of a Service, and how they may change. */
+/** Validates the {@code clusterIPs}, {@code ipFamilies} and {@code ipFamilyPolicy} of a Service, and their updates. */
 final class ClusterIpRules {
 
     private ClusterIpRules() {}
@@ -89,7 +89,7 @@ final class ClusterIpRules {
         }
     }
 
-    /** A second address or family may come and go; the first stays. */
+    /** Allows the secondary cluster IP and family to be added or removed. The primary ones are immutable. */
     static void checkChange(ObjectNode service, ObjectNode old, FieldErrors errors) {
         boolean external = ServiceFields.type(service).equals(ServiceFields.EXTERNAL_NAME)
                 || ServiceFields.type(old).equals(ServiceFields.EXTERNAL_NAME);

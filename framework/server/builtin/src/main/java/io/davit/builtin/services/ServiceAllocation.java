@@ -17,10 +17,11 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * Allocates the cluster IPs, IP families and node ports of a Service.
  *
- * <p>It comes after the defaults and admission, and before {@code prepareForCreate} or {@code prepareForUpdate}. What it takes
- * from the ranges is known as {@link ServiceHoldings} of the Service: release what is new in there when the write fails.
+ * <p>It runs after defaulting and admission, and before {@code prepareForCreate} or {@code prepareForUpdate}. If the
+ * write fails, the caller must release the newly allocated values, which it finds by comparing {@link ServiceHoldings}.
  *
- * @see <a href="https://kubernetes.io/docs/concepts/services-networking/cluster-ip-allocation/">Service ClusterIP allocation</a>
+ * @see <a href="https://kubernetes.io/docs/concepts/services-networking/cluster-ip-allocation/">Service ClusterIP
+ *     allocation</a>
  */
 public final class ServiceAllocation {
 
@@ -34,13 +35,17 @@ public final class ServiceAllocation {
         this.ranges = ranges;
     }
 
-    /** @throws ApiException 422 when what the Service asks for cannot be had */
+    /**
+     * @throws ApiException 422 if a requested IP or port cannot be allocated
+     */
     public static void create(ObjectNode service, ServiceRanges ranges) {
         ServiceUpdates.bringIntoStep(service);
         new ServiceAllocation(service, null, ranges).run();
     }
 
-    /** @throws ApiException 422 when what the Service asks for cannot be had */
+    /**
+     * @throws ApiException 422 if a requested IP or port cannot be allocated
+     */
     public static void update(ObjectNode service, ObjectNode old, ServiceRanges ranges) {
         ServiceUpdates.keepGiven(service, old);
         ServiceUpdates.bringIntoStep(service, old);
@@ -70,7 +75,7 @@ public final class ServiceAllocation {
         return Fill.object(service, "spec");
     }
 
-    /** Families and policy, as far as they follow from each other and from the addresses. */
+    /** Infers {@code ipFamilies} and {@code ipFamilyPolicy} from each other and from the cluster IPs. */
     private void families() {
         FieldErrors errors = new FieldErrors();
         ClusterIpRules.check(service, errors);
@@ -143,7 +148,7 @@ public final class ServiceAllocation {
         return families;
     }
 
-    /** Without a selector somebody else provides the endpoints, of whatever family. */
+    /** A headless Service without a selector has externally managed endpoints, so any IP family is allowed. */
     private List<String> headlessFamilies(List<String> asked) {
         List<String> families = new ArrayList<>(asked);
         if (families.isEmpty()) {
@@ -200,7 +205,7 @@ public final class ServiceAllocation {
         ArrayNode given = Json.array();
         for (int i = 0; i < families.size(); i++) {
             String wanted = i < asked.size() ? asked.texts().get(i) : "";
-            // Addresses don't change once set; that is for the rules to say, not a reason to take another one.
+            // Cluster IPs are immutable once set. Validation reports the change, so no new IP is allocated here.
             boolean change = i < held.size() && !wanted.isEmpty();
             given.add(change ? wanted : address(wanted, families.get(i), asked));
         }
@@ -232,12 +237,12 @@ public final class ServiceAllocation {
             int number = port.path("port").asInt(0);
             int wanted = port.path("nodePort").asInt(0);
             Integer shared = byPort.get(number);
-            // The same port over two protocols shares a node port, also one asked for further down.
+            // The same port with two protocols shares a node port, even one that a later entry requests.
             if (wanted == 0 && shared == null && old == null) {
                 wanted = askedFor(number, ports);
             }
             if (wanted == 0) {
-                // an update gives every port one of its own
+                // In an update, every port gets its own node port.
                 wanted = shared != null && old == null ? shared : ranges.takePort();
             } else if (!byPort.containsValue(wanted)
                     && (held == null || !held.ports().contains(wanted))) {
@@ -248,7 +253,7 @@ public final class ServiceAllocation {
         }
     }
 
-    /** A load balancer that gets no node ports of its own may still name some. */
+    /** Allocates the explicitly requested node ports of a LoadBalancer that disables automatic allocation. */
     private void nodePortsAsked() {
         if (!ServiceFields.type(service).equals(ServiceFields.LOAD_BALANCER)) {
             return;
@@ -288,7 +293,7 @@ public final class ServiceAllocation {
     private void healthCheckPort() {
         int wanted = (int) spec().get("healthCheckNodePort").number();
         if (wanted < 0 || wanted > 65535) {
-            // No port at all: the rules say so.
+            // Validation reports the invalid port.
             return;
         }
         // Validation rejects a change of the port, so there is nothing to allocate for one.

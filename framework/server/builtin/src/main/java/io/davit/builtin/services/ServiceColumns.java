@@ -10,7 +10,7 @@ import java.util.TreeSet;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Services as rows. */
+/** Table columns for Services. */
 public final class ServiceColumns {
 
     private ServiceColumns() {}
@@ -49,7 +49,7 @@ public final class ServiceColumns {
         return fixed.isEmpty() ? balancer : balancer + "," + fixed;
     }
 
-    /** The addresses or host names that a load balancer answers on, sorted. */
+    /** Returns the sorted IP addresses or host names of a load balancer. */
     public static String loadBalancer(ObjectNode object) {
         TreeSet<String> all = new TreeSet<>();
         for (JsonNode each : Read.at(object, "status", "loadBalancer", "ingress")) {

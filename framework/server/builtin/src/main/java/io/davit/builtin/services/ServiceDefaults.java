@@ -4,7 +4,7 @@ import io.davit.builtin.rules.Field;
 import io.davit.builtin.rules.Fill;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Defaults of Services. */
+/** Sets the defaults of Services. */
 final class ServiceDefaults {
 
     private static final int AFFINITY_SECONDS = 10800;

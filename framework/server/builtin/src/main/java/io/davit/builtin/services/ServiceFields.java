@@ -5,7 +5,7 @@ import io.davit.builtin.rules.Same;
 import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Answers which fields are used by which type of Service. */
+/** Determines which fields apply to which type of Service. */
 final class ServiceFields {
 
     static final String CLUSTER_IP = "ClusterIP";

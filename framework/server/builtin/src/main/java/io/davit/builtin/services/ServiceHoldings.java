@@ -5,7 +5,7 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The cluster addresses and node ports that a Service holds. */
+/** The cluster IPs and node ports that are allocated to a Service. */
 public record ServiceHoldings(Set<String> addresses, Set<Integer> ports) {
 
     public ServiceHoldings {
@@ -30,7 +30,10 @@ public record ServiceHoldings(Set<String> addresses, Set<Integer> ports) {
         return new ServiceHoldings(addresses, ports);
     }
 
-    /** What is in this one and no longer in the other: to be released when a Service changed from this to that. */
+    /**
+     * Returns the values that {@code other} lacks, which must be released after an update from this state to {@code
+     * other}.
+     */
     public ServiceHoldings without(ServiceHoldings other) {
         Set<String> goneAddresses = new LinkedHashSet<>(addresses);
         goneAddresses.removeAll(other.addresses);

@@ -3,7 +3,7 @@ package io.davit.builtin.services;
 import io.davit.builtin.kind.BuiltInKind;
 import java.util.List;
 
-/** Services. */
+/** Declares Service. */
 public final class ServiceKinds {
 
     private ServiceKinds() {}

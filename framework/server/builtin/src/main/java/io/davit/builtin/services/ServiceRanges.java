@@ -3,23 +3,23 @@ package io.davit.builtin.services;
 import java.util.List;
 
 /**
- * The addresses and ports that a cluster can give to Services. What is taken stays taken until it is released; a dry run's ranges
- * take nothing.
+ * The allocators of a cluster's Service IPs and node ports. A value stays allocated until it is released; in a dry run,
+ * nothing is allocated.
  */
 public interface ServiceRanges {
 
-    /** {@code IPv4}, {@code IPv6} or both, the default first. */
+    /** Returns {@code IPv4}, {@code IPv6} or both, with the primary family first. */
     List<String> families();
 
-    /** Takes any free address of the family. */
+    /** Allocates any free address of the family. */
     String takeAddress(String family);
 
-    /** Takes this address; answers why it cannot be had, or an empty text. */
+    /** Allocates this address. Returns the error message, or an empty string on success. */
     String takeAddressNamed(String address);
 
-    /** Takes any free port. */
+    /** Allocates any free port. */
     int takePort();
 
-    /** Takes this port; answers why it cannot be had, or an empty text. */
+    /** Allocates this port. Returns the error message, or an empty string on success. */
     String takePortNamed(int port);
 }

@@ -16,7 +16,7 @@ import java.util.Set;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Checks a Service. */
+/** Validates a Service. */
 final class ServiceRules {
 
     private static final String HINTS = "service.kubernetes.io/topology-aware-hints";
@@ -222,7 +222,7 @@ final class ServiceRules {
 
     private void sourceRanges() {
         Field annotation = Field.of(service).get("metadata", "annotations").key(SOURCE_RANGES);
-        // The path's capital is how the API has always spelled it.
+        // Kubernetes capitalizes this field name in error paths.
         Field ranges = spec.get("loadBalancerSourceRanges").as(FieldPath.of("spec", "LoadBalancerSourceRanges"));
         if (ranges.size() > 0) {
             if (!isBalanced()) {
@@ -288,7 +288,7 @@ final class ServiceRules {
         }
     }
 
-    /** What must hold for the addresses a load balancer reports. */
+    /** Validates the ingress addresses in the load balancer status. */
     void checkStatus() {
         Field ingresses = Field.of(service).get("status", "loadBalancer", "ingress");
         if (!isBalanced() && ingresses.size() > 0) {

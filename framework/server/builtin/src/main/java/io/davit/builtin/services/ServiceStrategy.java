@@ -12,7 +12,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Services. Their addresses and ports are handed out by {@link ServiceAllocation} before these rules look at them. */
+/**
+ * Defaults and validation for Services. {@link ServiceAllocation} assigns cluster IPs and node ports before validation.
+ */
 final class ServiceStrategy extends KindStrategy implements HiddenFields {
 
     private static final String HINTS = "service.kubernetes.io/topology-aware-hints";
@@ -39,7 +41,10 @@ final class ServiceStrategy extends KindStrategy implements HiddenFields {
         ServiceUpdates.dropUnfit(object, old);
     }
 
-    /** Without an address of its own a service has no traffic to route within the cluster; it may get one later. */
+    /**
+     * Hides {@code internalTrafficPolicy} while the Service has no cluster IP to route. It stays stored in case the
+     * Service gets one later.
+     */
     @Override
     public boolean hide(ObjectNode object) {
         ObjectNode spec = Fill.existing(object, "spec");

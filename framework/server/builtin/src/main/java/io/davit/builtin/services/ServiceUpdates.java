@@ -8,15 +8,17 @@ import java.util.TreeSet;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Keeps allocated node ports and cluster IPs that an update leaves out, and drops fields that a new Service type does not use.
+ * Keeps the allocated node ports and cluster IPs that an update omits, and drops fields that a new Service type does
+ * not use.
  *
- * <p>Ports may change: a new node port has to be free, which {@link ServiceAllocation} checks. What may not change is in {@link ServiceStrategy}.
+ * <p>Ports may change; {@link ServiceAllocation} checks that a new node port is free. {@link ServiceStrategy} enforces
+ * the immutable fields.
  */
 final class ServiceUpdates {
 
     private ServiceUpdates() {}
 
-    /** An update that leaves out what the server gave keeps it. */
+    /** Keeps the server-allocated values that an update omits. */
     static void keepGiven(ObjectNode service, ObjectNode old) {
         ObjectNode spec = Fill.object(service, "spec");
         ObjectNode before = Fill.object(old, "spec");
@@ -39,7 +41,7 @@ final class ServiceUpdates {
         }
     }
 
-    /** By the port's name; the number may have gone to another port meanwhile. */
+    /** Restores omitted node ports by port name, unless another port now uses the number. */
     private static void keepNodePorts(ObjectNode spec, ObjectNode before) {
         Set<Long> used = nodePorts(spec);
         used.retainAll(nodePorts(before));
@@ -68,7 +70,7 @@ final class ServiceUpdates {
         return ports;
     }
 
-    /** Brings {@code clusterIP} and {@code clusterIPs} into step when a client set but one of them. */
+    /** Synchronizes {@code clusterIP} and {@code clusterIPs} if the client set only one of them. */
     static void bringIntoStep(ObjectNode service) {
         Field spec = ServiceFields.spec(service);
         if (!spec.get("clusterIP").isZero() && spec.get("clusterIPs").size() == 0) {
@@ -100,7 +102,7 @@ final class ServiceUpdates {
         }
     }
 
-    /** A type that has no use for a field loses it, if the client left it alone. */
+    /** Drops the fields that the new Service type does not use, if the client left them unchanged. */
     static void dropUnfit(ObjectNode service, ObjectNode old) {
         ObjectNode spec = Fill.object(service, "spec");
         if (ServiceFields.needsClusterIp(old) && !ServiceFields.needsClusterIp(service)) {

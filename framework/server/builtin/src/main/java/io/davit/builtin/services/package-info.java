@@ -1,4 +1,4 @@
-/** The rules of Services: types, ports, cluster addresses, and what outside traffic may do. */
+/** Defaults, validation, and IP and port allocation for Services. */
 @NullMarked
 package io.davit.builtin.services;
 

@@ -8,15 +8,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Keeps {@code dataSource} and {@code dataSourceRef} of a PersistentVolumeClaim in step. */
+/** Keeps the {@code dataSource} and {@code dataSourceRef} of a PersistentVolumeClaim in sync. */
 final class ClaimDataSources {
 
     private ClaimDataSources() {}
 
-    /** The older field silently drops what it does not take; after that both say the same. */
+    /** Silently drops a {@code dataSource} of an unsupported kind, then makes both fields equal. */
     static void bringIntoStep(ObjectNode spec, @Nullable ObjectNode before) {
         if (spec.get("dataSourceRef") instanceof ObjectNode reference) {
-            // Sources in other namespaces are not enabled.
+            // Cross-namespace data sources are disabled.
             reference.remove("namespace");
         }
         boolean used = before != null && before.hasNonNull("dataSource");

@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
-/** CSI drivers, and what they want of the cluster. */
+/** Defaults and validation for CSIDrivers. */
 final class CsiDriverStrategy extends KindStrategy {
 
     private static final List<String> COUNTED = List.of(
@@ -116,7 +116,7 @@ final class CsiDriverStrategy extends KindStrategy {
         Field now = Field.of(object).get("spec");
         Field before = Field.of(old).get("spec");
         Rules rules = Rules.into(errors);
-        // The path's name is how the API has always spelled it.
+        // The error paths match Kubernetes' spelling.
         settings(now, rules);
         rules.immutable(
                 now.get("attachRequired").as(FieldPath.of("spec", "attachedRequired")), before.get("attachRequired"));

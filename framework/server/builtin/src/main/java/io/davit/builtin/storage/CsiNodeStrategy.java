@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Set;
 import tools.jackson.databind.node.ObjectNode;
 
-/** CSINodes: drivers can be added and removed, but of a listed driver only {@code allocatable} can change. */
+/**
+ * Validation for CSINodes. Drivers can be added and removed, but only {@code allocatable} can change in an existing
+ * entry.
+ */
 final class CsiNodeStrategy extends KindStrategy {
 
     private static final int LONGEST_NODE_ID = 192;

@@ -7,7 +7,7 @@ import io.davit.model.error.FieldErrors;
 import io.davit.model.name.Names;
 import tools.jackson.databind.node.ObjectNode;
 
-/** CSIStorageCapacities: the storage class and the topology are immutable. */
+/** Validation for CSIStorageCapacities, whose storage class and topology are immutable. */
 final class CsiStorageCapacityStrategy extends KindStrategy {
 
     CsiStorageCapacityStrategy() {

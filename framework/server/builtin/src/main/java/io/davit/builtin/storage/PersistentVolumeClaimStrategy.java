@@ -17,7 +17,10 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
-/** PersistentVolumeClaims: after creation only the requested size, the volume name and the attributes class can change. */
+/**
+ * Defaults and validation for PersistentVolumeClaims. Only the requested size, the volume name and the attributes class
+ * can change after creation.
+ */
 final class PersistentVolumeClaimStrategy extends KindStrategy implements CompletedByUpdate {
 
     private static final String IMMUTABLE =
@@ -33,7 +36,7 @@ final class PersistentVolumeClaimStrategy extends KindStrategy implements Comple
         super(Names::dns1123Subdomain, Trait.STATUS);
     }
 
-    /** What a claim is stored as after its creation is not yet what an update makes of it. */
+    /** The first update stores a PVC differently than its creation did. */
     @Override
     public boolean isCompletedByFirstUpdate(ObjectNode created) {
         return true;
@@ -65,7 +68,7 @@ final class PersistentVolumeClaimStrategy extends KindStrategy implements Comple
         check(Field.of(object).get("spec"), Rules.into(errors));
     }
 
-    /** What must hold for a claim's spec, wherever it stands. */
+    /** Validates a PVC spec, in a PVC or in a template. */
     static void check(Field spec, Rules rules) {
         Field modes = spec.get("accessModes");
         if (modes.size() == 0) {
@@ -101,7 +104,7 @@ final class PersistentVolumeClaimStrategy extends KindStrategy implements Comple
                 && Field.of(old)
                         .get("metadata", "annotations", VolumeClasses.CLASS_ANNOTATION)
                         .isAbsent()) {
-            // A class may be given to a claim that had none.
+            // A PVC without a storage class may be assigned one.
             Fill.keep("storageClassName", earlier, spec);
         }
         ObjectNode requests = Fill.existing(Fill.existing(spec, "resources"), "requests");

@@ -5,7 +5,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Defaults of the spec of a PersistentVolume. */
+/** Sets the defaults of a PersistentVolume's spec. */
 final class PersistentVolumeDefaults {
 
     private PersistentVolumeDefaults() {}
@@ -16,7 +16,7 @@ final class PersistentVolumeDefaults {
         source(spec);
     }
 
-    /** Also for the inline spec of a VolumeAttachment, where the policy stays open. */
+    /** Sets the defaults of the volume source. A VolumeAttachment's inline spec gets these, but no reclaim policy. */
     static void source(ObjectNode spec) {
         with(Fill.existing(spec, "hostPath"), path -> {
             if (!path.hasNonNull("type")) {

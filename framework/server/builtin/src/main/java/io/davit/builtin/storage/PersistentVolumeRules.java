@@ -6,7 +6,7 @@ import io.davit.builtin.rules.Rules;
 import io.davit.model.name.Names;
 import java.util.List;
 
-/** Checks the spec of a PersistentVolume, also where a VolumeAttachment contains one. */
+/** Validates the spec of a PersistentVolume, including one that is inline in a VolumeAttachment. */
 final class PersistentVolumeRules {
 
     private static final String INLINE = "may not be specified in the context of inline volumes";

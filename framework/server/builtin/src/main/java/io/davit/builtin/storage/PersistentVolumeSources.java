@@ -6,10 +6,10 @@ import io.davit.builtin.rules.Rules;
 import io.davit.model.name.Names;
 import java.util.List;
 
-/** Checks the volume source of a PersistentVolume. */
+/** Validates the volume source of a PersistentVolume. */
 final class PersistentVolumeSources {
 
-    /** In the order in which a second source is noticed. */
+    /** The source types in Kubernetes' validation order, which determines which of two sources is reported. */
     private static final List<String> TYPES = List.of(
             "hostPath",
             "gcePersistentDisk",

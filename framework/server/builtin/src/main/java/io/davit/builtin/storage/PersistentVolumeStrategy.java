@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** PersistentVolumes: the volume source is immutable. */
+/** Defaults and validation for PersistentVolumes, whose volume source is immutable. */
 final class PersistentVolumeStrategy extends KindStrategy {
 
     private static final String GROWING = "controllerExpandSecretRef";
@@ -113,7 +113,7 @@ final class PersistentVolumeStrategy extends KindStrategy {
 
     private static void source(Field now, Field before, FieldErrors errors) {
         JsonNode spec = now.value().deepCopy();
-        // A secret for growing may be added later.
+        // The Secret for volume expansion may be added later.
         if (spec.path("csi") instanceof ObjectNode kept
                 && before.get("csi", GROWING).isAbsent()
                 && before.get("csi").isPresent()) {

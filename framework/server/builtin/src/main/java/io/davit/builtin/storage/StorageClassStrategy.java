@@ -17,7 +17,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Storage classes: what provisions volumes, and how; only whether they may grow can change. */
+/**
+ * Defaults and validation for StorageClasses, whose provisioning settings are immutable, except for {@code
+ * allowVolumeExpansion}.
+ */
 final class StorageClassStrategy extends KindStrategy {
 
     StorageClassStrategy() {
@@ -44,8 +47,8 @@ final class StorageClassStrategy extends KindStrategy {
     }
 
     private static void topologies(Field topologies, Rules rules) {
-        // As many terms without expressions as there are terms count as seen: upstream's list is that long before it
-        // begins.
+        // Kubernetes starts this list with one empty entry per term, so a term without expressions counts as a
+        // duplicate.
         List<Map<String, Set<String>>> seen = new ArrayList<>(Collections.nCopies(topologies.size(), Map.of()));
         for (Field term : topologies.items()) {
             Field expressions = term.get("matchLabelExpressions");

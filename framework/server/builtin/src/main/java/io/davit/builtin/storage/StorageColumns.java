@@ -11,7 +11,7 @@ import tools.jackson.databind.node.BooleanNode;
 import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.databind.node.StringNode;
 
-/** Volumes, claims and what provides them as rows. */
+/** Table columns for PersistentVolumes, PVCs and the {@code storage.k8s.io} kinds. */
 final class StorageColumns {
 
     private StorageColumns() {}
@@ -80,7 +80,7 @@ final class StorageColumns {
         return claim.isObject() ? Read.text(claim, "namespace") + "/" + Read.text(claim, "name") : "";
     }
 
-    /** The old annotation comes before the field. */
+    /** Returns the storage class name. The beta annotation takes precedence over the field. */
     private static String className(ObjectNode object) {
         String[] annotation = {"metadata", "annotations", "volume.beta.kubernetes.io/storage-class"};
         return Read.has(object, annotation)
@@ -132,7 +132,7 @@ final class StorageColumns {
                 .build();
     }
 
-    /** The name, and whether the class is the default one. */
+    /** Returns the name, with a marker if the class is the default. */
     private static String marked(ObjectNode object, String... annotations) {
         boolean isDefault = false;
         for (String each : annotations) {

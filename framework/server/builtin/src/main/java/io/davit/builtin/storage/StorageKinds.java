@@ -4,7 +4,7 @@ import io.davit.builtin.kind.BuiltInKind;
 import java.time.Clock;
 import java.util.List;
 
-/** Volumes, claims to them and what provides them. */
+/** Declares PersistentVolume, PersistentVolumeClaim and the {@code storage.k8s.io} kinds. */
 public final class StorageKinds {
 
     private StorageKinds() {}

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/** Rules that kinds of storage share. */
+/** Validation shared by the storage kinds. */
 final class StorageRules {
 
     static final int MOST_PARAMETERS = 512;
@@ -51,7 +51,7 @@ final class StorageRules {
         }
     }
 
-    /** A driver's name: a domain, whatever the case, of at most 63 characters. */
+    /** Validates a CSI driver name: a case-insensitive DNS subdomain of at most 63 characters. */
     static void driverName(Field name, Rules rules) {
         if (!rules.needed(name)) {
             return;
@@ -95,7 +95,7 @@ final class StorageRules {
         }
     }
 
-    /** A quantity of a resource that cannot be below nothing. */
+    /** Rejects a negative quantity. */
     static void basicResource(Field quantity, Rules rules) {
         long value = quantity.quantity().value();
         if (value < 0) {

@@ -10,7 +10,7 @@ import io.davit.model.name.Names;
 import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
-/** VolumeAttachments: the spec is immutable. */
+/** Validation for VolumeAttachments, whose spec is immutable. */
 final class VolumeAttachmentStrategy extends KindStrategy {
 
     private static final String ONE = "must specify exactly one of inlineVolumeSpec and persistentVolumeName";

@@ -8,7 +8,7 @@ import io.davit.model.name.Names;
 import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
-/** VolumeAttributesClasses: the driver name and the parameters are immutable. */
+/** Validation for VolumeAttributesClasses, whose driver name and parameters are immutable. */
 final class VolumeAttributesClassStrategy extends KindStrategy {
 
     VolumeAttributesClassStrategy() {

@@ -5,7 +5,7 @@ import io.davit.model.error.FieldErrors;
 import java.util.function.Consumer;
 import tools.jackson.databind.node.ObjectNode;
 
-/** What volumes and claims share about their classes. */
+/** The handling of storage classes and attributes classes that PersistentVolumes and PVCs share. */
 final class VolumeClasses {
 
     static final String CLASS_ANNOTATION = "volume.beta.kubernetes.io/storage-class";

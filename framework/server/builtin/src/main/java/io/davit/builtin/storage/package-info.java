@@ -1,4 +1,4 @@
-/** The rules of volumes, claims, and the classes and drivers behind them. */
+/** Strategies for PersistentVolumes, PVCs, storage classes and the CSI kinds. */
 @NullMarked
 package io.davit.builtin.storage;
 

@@ -4,14 +4,14 @@ import io.davit.model.error.Quoted;
 import java.math.BigInteger;
 import java.util.regex.Pattern;
 
-/** A number that older versions of the API have as a field, and that lives on in an annotation. */
+/** Parses a numeric annotation that replaces a field of older API versions. */
 final class AnnotatedNumber {
 
     private static final Pattern NUMBER = Pattern.compile("[-+]?[0-9]{1,100}");
 
     private AnnotatedNumber() {}
 
-    /** Why the text is no such number; empty when it is one. */
+    /** Returns the parse error; empty if the string is a valid number. */
     static String problem(String text) {
         if (isLong(text)) {
             return "";
@@ -21,7 +21,7 @@ final class AnnotatedNumber {
                 + (isNumber ? "value out of range" : "invalid syntax");
     }
 
-    /** 0 for what is none. */
+    /** Returns the number, or 0 if the string is invalid. */
     static long of(String text) {
         return isLong(text) ? Long.parseLong(text) : 0;
     }

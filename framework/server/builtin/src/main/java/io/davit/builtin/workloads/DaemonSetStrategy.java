@@ -17,7 +17,7 @@ import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * DaemonSets. An old generation of the template alone lives on as an annotation.
+ * Defaults and validation for DaemonSets, including the deprecated template generation annotation.
  *
  * @see <a href="https://kubernetes.io/docs/concepts/workloads/controllers/daemonset/">DaemonSet</a>
  */
@@ -52,7 +52,7 @@ final class DaemonSetStrategy extends WorkloadStrategy implements ReadableBody {
         }
         Fill.number(spec, "revisionHistoryLimit", 10);
         PodSpecDefaults.apply(Fill.object(Fill.object(spec, "template"), "spec"));
-        // Upstream keeps this number in its own form of the object, and always writes it into the published one.
+        // Kubernetes keeps this number in its internal type, and always writes it to the annotation.
         if (!Meta.of(object).annotations().containsKey(TEMPLATE_GENERATION)) {
             Meta.of(object).annotation(TEMPLATE_GENERATION, "0");
         }
@@ -126,7 +126,7 @@ final class DaemonSetStrategy extends WorkloadStrategy implements ReadableBody {
     private static void strategy(Field strategy, Rules rules) {
         switch (strategy.get("type").text()) {
             case "OnDelete" -> {
-                // How to roll does not matter.
+                // The rolling update parameters are ignored.
             }
             case "RollingUpdate" -> rolling(strategy.get("rollingUpdate"), rules);
             default ->
@@ -154,7 +154,7 @@ final class DaemonSetStrategy extends WorkloadStrategy implements ReadableBody {
         WorkloadRules.atMostAll(surge, rules);
     }
 
-    /** Here, what may not change is told first. */
+    /** Unlike for other workloads, errors for immutable fields are reported first. */
     @Override
     public void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
         Field before = Field.of(old).get("spec");

@@ -14,7 +14,8 @@ import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Deployments. {@link WorkloadStrategy} has what they share with other workloads, such as the selector that cannot change.
+ * Defaults and validation for Deployments. {@link WorkloadStrategy} implements the shared rules, such as the immutable
+ * selector.
  *
  * @see <a href="https://kubernetes.io/docs/concepts/workloads/controllers/deployment/">Deployments</a>
  */
@@ -66,7 +67,7 @@ final class DeploymentStrategy extends WorkloadStrategy implements ReadableBody 
         }
     }
 
-    /** Annotations are passed on to ReplicaSets, so they count as content. */
+    /** Annotations are copied to ReplicaSets, so changing them increments the generation. */
     @Override
     protected boolean contentChanged(ObjectNode object, ObjectNode old) {
         return super.contentChanged(object, old)

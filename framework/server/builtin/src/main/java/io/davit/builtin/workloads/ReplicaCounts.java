@@ -4,7 +4,7 @@ import io.davit.builtin.rules.Field;
 import io.davit.builtin.rules.Rules;
 import java.util.List;
 
-/** Checks the replica counts in a status: not negative, and none above the total. */
+/** Validates the replica counts in a status: none may be negative or exceed the total. */
 final class ReplicaCounts {
 
     private static final String MORE_THAN_ALL = "cannot be greater than status.replicas";
@@ -31,7 +31,7 @@ final class ReplicaCounts {
         }
     }
 
-    /** A count of collisions only grows. */
+    /** Rejects a decrease of {@code collisionCount}. */
     static void collisions(Field status, Field old, Rules rules) {
         Field count = status.get("collisionCount");
         Field before = old.get("collisionCount");

@@ -9,7 +9,7 @@ import io.davit.model.name.Names;
 import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
-/** ReplicaSets. */
+/** Defaults and validation for ReplicaSets. */
 final class ReplicaSetStrategy extends WorkloadStrategy {
 
     private static final List<String> COUNTS = List.of(
@@ -42,7 +42,7 @@ final class ReplicaSetStrategy extends WorkloadStrategy {
         Field spec = Field.of(object).get("spec");
         rules.notNegative(spec.get("replicas"));
         rules.notNegative(spec.get("minReadySeconds"));
-        // The message names deployments, as the API's does.
+        // The message says "deployment", as in Kubernetes.
         WorkloadRules.neededSelector(spec.get("selector"), "deployment", rules);
         WorkloadRules.template(spec, "ReplicaSet", rules);
     }

@@ -14,7 +14,10 @@ import java.util.List;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** ReplicationControllers: a plain map selects, and the template's labels serve where others are missing. */
+/**
+ * Defaults and validation for ReplicationControllers. The selector is a plain map; it and the labels default to the
+ * template's labels.
+ */
 final class ReplicationControllerStrategy extends WorkloadStrategy implements DeletionRules {
 
     private static final List<String> COUNTS =
@@ -75,7 +78,7 @@ final class ReplicationControllerStrategy extends WorkloadStrategy implements De
         PodTemplateRules.restartsAlways(template, "ReplicationController", rules);
     }
 
-    /** Unlike the newer kinds', its selector may change. */
+    /** Unlike for other workloads, the selector is mutable. */
     @Override
     public void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
         validate(object, errors);

@@ -25,7 +25,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * StatefulSets.
+ * Defaults and validation for StatefulSets.
  *
  * @see <a href="https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/">StatefulSets</a>
  */
@@ -114,7 +114,7 @@ final class StatefulSetStrategy extends KindStrategy {
         }
     }
 
-    /** More than one pod at a time is not on offer yet. */
+    /** Drops {@code maxUnavailable}, whose feature gate is disabled. */
     private static void dropUnavailable(ObjectNode object) {
         ObjectNode strategy = Fill.existing(Fill.existing(object, "spec"), "updateStrategy");
         ObjectNode rolling = Fill.existing(strategy, "rollingUpdate");
@@ -129,8 +129,8 @@ final class StatefulSetStrategy extends KindStrategy {
     }
 
     /**
-     * @param whole whether to look at what never changes afterwards: the service's name and the templates of claims
-     * @param pods whether to look at the template of the pods
+     * @param whole whether to validate the immutable fields: {@code serviceName} and {@code volumeClaimTemplates}
+     * @param pods whether to validate the pod template
      */
     private static void check(ObjectNode object, boolean whole, boolean pods, Rules rules) {
         Field spec = Field.of(object).get("spec");
@@ -192,7 +192,7 @@ final class StatefulSetStrategy extends KindStrategy {
         }
     }
 
-    /** The claims of the set stand in for volumes of the template, before those of its own. */
+    /** Validates the pod template with a volume added for each PVC template, ahead of the template's own volumes. */
     private static void template(Field spec, LabelSelector selector, boolean pods, Rules rules) {
         Field template = spec.get("template");
         if (!selector.isEverything()) {
@@ -210,7 +210,7 @@ final class StatefulSetStrategy extends KindStrategy {
                     .put("name", name)
                     .set("persistentVolumeClaim", Json.object().put("claimName", name)));
         }
-        // A volume of the same name gives way: the controller replaces it.
+        // The controller replaces a volume that has the same name as a PVC template.
         for (JsonNode volume : whole.path("spec").path("volumes")) {
             boolean replaced =
                     volumes.valueStream().anyMatch(claim -> claim.path("name").equals(volume.path("name")));
@@ -222,7 +222,7 @@ final class StatefulSetStrategy extends KindStrategy {
             Fill.object(whole, "spec").set("volumes", volumes);
         }
         if (whole.get("spec") instanceof ObjectNode podSpec) {
-            // The controller writes them for each pod.
+            // The controller sets these for each pod.
             podSpec.remove(List.of("hostname", "subdomain"));
         }
         Field checked = Field.of(whole, template.path());

@@ -5,7 +5,7 @@ import io.davit.kinds.table.Read;
 import io.davit.kinds.table.Selectors;
 import io.davit.kinds.table.TablePrinter;
 
-/** Deployments, ReplicaSets, StatefulSets, DaemonSets and ReplicationControllers as rows. */
+/** Table columns for Deployments, ReplicaSets, StatefulSets, DaemonSets and ReplicationControllers. */
 final class WorkloadColumns {
 
     private WorkloadColumns() {}

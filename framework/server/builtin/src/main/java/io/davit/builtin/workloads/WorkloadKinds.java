@@ -3,7 +3,7 @@ package io.davit.builtin.workloads;
 import io.davit.builtin.kind.BuiltInKind;
 import java.util.List;
 
-/** Deployments, ReplicaSets, StatefulSets, DaemonSets and ReplicationControllers. */
+/** Declares Deployment, ReplicaSet, StatefulSet, DaemonSet and ReplicationController. */
 public final class WorkloadKinds {
 
     private WorkloadKinds() {}

@@ -15,12 +15,12 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Rules shared by workloads: the selector matches the template's labels, and amounts are numbers or percentages. */
+/** Validation shared by workloads, such as that the selector matches the template's labels. */
 final class WorkloadRules {
 
     private WorkloadRules() {}
 
-    /** A selector that is there, valid and not empty; {@code kind} is named in the message. */
+    /** Requires a valid, non-empty selector. {@code kind} appears in the message. */
     static void neededSelector(Field selector, String kind, Rules rules) {
         if (selector.isAbsent()) {
             rules.required(selector);
@@ -38,7 +38,7 @@ final class WorkloadRules {
         }
     }
 
-    /** The selector for matching; null when it cannot be understood. */
+    /** Parses the selector; returns null if it is invalid. */
     static @Nullable LabelSelector parsed(Field selector) {
         try {
             return LabelSelector.of(selector.value());
@@ -47,7 +47,7 @@ final class WorkloadRules {
         }
     }
 
-    /** The template of a workload whose pods live on. */
+    /** Validates the pod template of a long-running workload. */
     static void template(Field spec, String kind, Rules rules) {
         Field template = spec.get("template");
         LabelSelector selector = parsed(spec.get("selector"));
@@ -75,7 +75,7 @@ final class WorkloadRules {
         return all;
     }
 
-    /** A number that is not negative, or a percentage. */
+    /** Validates a non-negative integer or percentage. */
     static void amount(Field amount, Rules rules) {
         if (amount.value().isString()) {
             rules.text(amount, Names::percent);
@@ -90,7 +90,7 @@ final class WorkloadRules {
         }
     }
 
-    /** The number, also when written as text, or the percentage as one; 0 for what is neither. */
+    /** Returns the numeric value of an integer, a numeric string or a percentage; 0 for anything else. */
     static long amountOf(Field amount) {
         if (!amount.value().isString()) {
             return amount.number();
@@ -114,7 +114,7 @@ final class WorkloadRules {
         rules.immutable(spec.get(field), old.get(field));
     }
 
-    /** Names of these workloads begin the names of their pods. */
+    /** Warns if the workload's name is unsuitable as the prefix of its pods' names. */
     static void warnOfName(ObjectNode object, Consumer<String> warn) {
         List<String> wrong = Names.dns1123Label(Meta.of(object).name());
         if (!wrong.isEmpty()) {
@@ -132,7 +132,7 @@ final class WorkloadRules {
         return status;
     }
 
-    /** The generation moved, so the spec is not what clients were told about before. */
+    /** Returns whether the object is new or its generation changed, in which case warnings are sent again. */
     static boolean isNews(ObjectNode object, @Nullable ObjectNode old) {
         return old == null || Meta.of(object).generation() != Meta.of(old).generation();
     }

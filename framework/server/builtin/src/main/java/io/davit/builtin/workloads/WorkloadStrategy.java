@@ -12,12 +12,17 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The common base of workloads with a pod template: an immutable selector, checked replica counts, and warnings about the template. */
+/**
+ * The base class of strategies for workloads with a pod template. It enforces an immutable selector, validates replica
+ * counts, and warns about the template.
+ */
 abstract class WorkloadStrategy extends KindStrategy {
 
     private final List<String> counts;
 
-    /** @param counts fields of the status that are never negative */
+    /**
+     * @param counts the status fields that must not be negative
+     */
     WorkloadStrategy(Function<String, List<String>> nameRule, List<String> counts) {
         super(nameRule, Trait.STATUS, Trait.GENERATION);
         this.counts = counts;
@@ -48,10 +53,10 @@ abstract class WorkloadStrategy extends KindStrategy {
         validateCounts(status, Field.of(old).get("status"), rules);
     }
 
-    /** How the counts of a status must fit each other. */
+    /** Checks that the replica counts in a status are consistent. */
     abstract void validateCounts(Field status, Field old, Rules rules);
 
-    /** Whether names of its objects begin the names of their pods, and should be fit for it. */
+    /** Returns whether the object's name is the prefix of its pods' names, and should therefore be a DNS label. */
     boolean namesPods() {
         return true;
     }

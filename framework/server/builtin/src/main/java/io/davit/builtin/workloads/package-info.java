@@ -1,4 +1,4 @@
-/** Workloads that keep pods running: their defaults, their rules, and what may change. */
+/** Strategies for Deployments, ReplicaSets, StatefulSets, DaemonSets and ReplicationControllers. */
 @NullMarked
 package io.davit.builtin.workloads;
 

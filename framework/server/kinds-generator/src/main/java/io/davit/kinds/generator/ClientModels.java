@@ -8,26 +8,26 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The published client library's model classes: what each definition and field is described with, and which fields it calls required. */
+/** Reads descriptions and required fields from the model classes of the official Java client. */
 final class ClientModels {
 
     private static final String PACKAGE = "io.kubernetes.client.openapi.models.";
 
-    /** A model class: its description, and by JSON name its fields' descriptions. */
+    /** A model class: its description, and its properties by JSON name. */
     record Model(String description, Map<String, Property> properties) {}
 
     record Property(String description, boolean required) {}
 
     private ClientModels() {}
 
-    /** The model of a definition. */
+    /** Returns the model class for an OpenAPI definition. */
     static Optional<Model> of(String definition) {
         return names(definition).stream().flatMap(name -> find(name).stream()).findFirst();
     }
 
     /**
-     * The names that a definition's class may have, the likeliest first: {@code io.k8s.api.core.v1.PodSpec} is {@code V1PodSpec}, and where
-     * two groups share a name, the group comes first: {@code CoreV1Event}.
+     * Returns the candidate class names for a definition, most likely first. {@code io.k8s.api.core.v1.PodSpec} is
+     * {@code V1PodSpec}; if two groups share a name, the group is a prefix, as in {@code CoreV1Event}.
      */
     static List<String> names(String definition) {
         String[] parts = definition.split("\\.");
@@ -57,12 +57,12 @@ final class ClientModels {
         return new Model(model == null ? "" : plain(model.description()), properties);
     }
 
-    /** Without what keeps a text from ending the comment that it also stands in. */
+    /** Removes the escaping that keeps a description from ending a Java comment. */
     private static String plain(String text) {
         return text.replace("/_*", "/*").replace("*_/", "*/");
     }
 
-    /** The name in the {@code SerializedName} constant of a getter's field; the getter's own name when there is none. */
+    /** Returns the name in the field's {@code SerializedName} constant, or else the name derived from the getter. */
     private static String jsonName(Class<?> type, Method getter) {
         String name = getter.getName().replaceFirst("^(get|is)", "");
         for (java.lang.reflect.Field field : type.getDeclaredFields()) {

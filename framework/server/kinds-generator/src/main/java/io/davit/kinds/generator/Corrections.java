@@ -7,7 +7,10 @@ import java.util.Map;
 import java.util.Set;
 import tools.jackson.databind.JsonNode;
 
-/** Where the published libraries lost a text's lines or tell something else than the API does: the overlay file {@code descriptions.yaml}. */
+/**
+ * Applies the overlay file {@code descriptions.yaml}, which corrects descriptions whose wording or line breaks differ
+ * between the published libraries and the API.
+ */
 final class Corrections {
 
     private final Map<String, String> texts = new HashMap<>();
@@ -33,7 +36,9 @@ final class Corrections {
         return new Corrections(Overlay.yaml("descriptions.yaml"));
     }
 
-    /** {@code name}: a definition's, or a definition's and a field's with a dot between them. */
+    /**
+     * @param name a definition name, optionally followed by a dot and a field name
+     */
     String corrected(String name, String text) {
         String whole = texts.get(name);
         Map<Integer, String> known = gaps.get(name);
@@ -44,12 +49,15 @@ final class Corrections {
         return corrected;
     }
 
-    /** Entries that nobody asked for, or that change nothing. */
+    /** Returns the overlay entries that were never looked up or have no effect. */
     Set<String> unused() {
         return Set.copyOf(unused);
     }
 
-    /** {@code gaps}: by a word's number, from 0, the white space before it; by the number of words that at the end. */
+    /**
+     * @param gaps the whitespace to put before each zero-based word index; the index after the last word sets trailing
+     *     whitespace
+     */
     private static String spaced(String text, Map<Integer, String> gaps) {
         String[] words = text.split("\\s+");
         String[] between = text.split("\\S+");

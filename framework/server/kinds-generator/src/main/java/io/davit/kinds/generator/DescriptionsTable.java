@@ -9,7 +9,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Writes {@code descriptions.bin}: an index of definitions, then for each its own text and its fields' texts. Only OpenAPI reads it. */
+/**
+ * Writes {@code descriptions.bin}: an index of definitions, followed by the descriptions of each definition and its
+ * fields. Only the OpenAPI documents use it.
+ */
 final class DescriptionsTable {
 
     private final SchemaFacts facts;
@@ -51,7 +54,7 @@ final class DescriptionsTable {
         out.flush();
     }
 
-    /** The texts of a type's fields by name, those of the types that it takes in among them. */
+    /** Returns the descriptions of a type's fields by name, including those of embedded structs. */
     private Map<String, String> fields(
             GoTypes.Type type, Map<String, GoTypes.Type> types, Map<String, ClientModels.Property> told) {
         Map<String, String> fields = new TreeMap<>();
@@ -69,7 +72,10 @@ final class DescriptionsTable {
         return fields;
     }
 
-    /** Of types without a class among the client models, what these tell of fields instead, by the type's name. */
+    /**
+     * Returns the descriptions of types that have no client model class, by type name. The client models put these on
+     * the fields of such a type.
+     */
     private Map<String, String> forms(Map<String, GoTypes.Type> types) {
         Map<String, String> forms = new TreeMap<>();
         for (GoTypes.Type type : types.values()) {
@@ -82,12 +88,15 @@ final class DescriptionsTable {
         return forms;
     }
 
-    /** What the client models tell, with the paragraphs of the comment where it is the same; the comment alone where they tell nothing. */
+    /**
+     * Returns the client model's description, with the paragraph breaks of the protobuf comment if they match, or the
+     * comment alone if the model has no description.
+     */
     private static String both(String told, String comment) {
         return told.isEmpty() ? comment : Paragraphs.restored(told, comment).orElse(told);
     }
 
-    /** The comments on a type's fields, empty where there is none. */
+    /** Collects the comments on a type's fields, with an empty string for a field that has none. */
     private void collect(GoTypes.Type type, Map<String, GoTypes.Type> types, Map<String, String> to) {
         for (GoTypes.Field field : type.fields()) {
             GoTypes.Type inlined = field.inline() ? types.get(field.type()) : null;

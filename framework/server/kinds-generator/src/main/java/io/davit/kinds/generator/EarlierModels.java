@@ -13,8 +13,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What the sources of the client library for Kubernetes 1.23 say of the values of enumerations: the only published models that tell of them.
- * They have blanks for line ends.
+ * Reads the descriptions of enum values from the sources of the Java client for Kubernetes 1.23, the only published
+ * models that have them. Their line breaks were replaced by spaces.
  */
 final class EarlierModels {
 
@@ -24,7 +24,7 @@ final class EarlierModels {
     private static final Pattern CLASS = Pattern.compile("public class (\\w+).*");
     private static final Pattern GETTER = Pattern.compile("public .* (?:get|is)(\\w+)\\(\\) \\{");
 
-    /** Texts by value; by class and field in lower case, such as {@code v1podspec.dnspolicy}. */
+    /** The description of each value, by lowercase class and field name such as {@code v1podspec.dnspolicy}. */
     private final Map<String, Map<String, String>> told = new TreeMap<>();
 
     private EarlierModels() {}
@@ -38,7 +38,10 @@ final class EarlierModels {
         return models;
     }
 
-    /** The texts of a field that may have just these values, by value; empty when nothing certain is told. */
+    /**
+     * Returns the description of each value of a field that allows exactly these values; empty if there is no reliable
+     * match.
+     */
     Optional<Map<String, String>> texts(String definition, String field, Set<String> values) {
         for (String name : ClientModels.names(definition)) {
             Map<String, String> same = told.get((name + "." + field).toLowerCase(Locale.ROOT));

@@ -11,8 +11,9 @@ import java.util.Set;
 import tools.jackson.databind.JsonNode;
 
 /**
- * What descriptions of fields end with where their values are listed: each value, with its text. Texts come from the overlay where it names the
- * field, else from {@linkplain EarlierModels the last models that told them}: of the same field, or of the only enumeration of the same values.
+ * Appends the list of possible enum values to field descriptions. The value descriptions come from the overlay file if
+ * it has the field, and otherwise from {@linkplain EarlierModels the legacy client models}: from the same field, or
+ * from the only enum with the same values.
  */
 final class EnumTexts {
 
@@ -38,9 +39,9 @@ final class EnumTexts {
     }
 
     /**
-     * The description with the list of values at its end.
+     * Returns the description followed by the list of values.
      *
-     * @throws IllegalStateException when neither source knows the field
+     * @throws IllegalStateException if neither source has the field
      */
     String withValues(String description, String definition, String field, List<String> values) {
         if (values.isEmpty()) {
@@ -57,7 +58,7 @@ final class EnumTexts {
         return String.join("\n", lines);
     }
 
-    /** Fields that the overlay names and nobody asked for, or whose texts are told elsewhere, too. */
+    /** Returns the overlay fields that were never looked up, or that the client models already describe. */
     Set<String> unused() {
         return Set.copyOf(unused);
     }

@@ -7,16 +7,18 @@ import java.nio.file.Path;
 import java.util.Map;
 
 /**
- * Writes the tables of the built-in kinds into a directory.
+ * Generates the type and description tables of the built-in kinds.
  *
- * <p>Go types and OpenAPI facts come from the overlay files in this module; descriptions from the published client
+ * <p>Go types and OpenAPI attributes come from this module's overlay files, and descriptions from the published client
  * libraries.
  */
 public final class GenerateTables {
 
     private GenerateTables() {}
 
-    /** {@code args[0]}: where to write; it is made when missing. */
+    /**
+     * @param args the output directory, which is created if necessary
+     */
     public static void main(String[] args) throws IOException {
         Path directory = Files.createDirectories(Path.of(args[0]));
         Map<String, GoTypes.Type> types = GoTypes.parse(Overlay.lines("go-types.txt"));

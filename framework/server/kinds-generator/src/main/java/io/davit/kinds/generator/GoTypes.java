@@ -8,21 +8,21 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The Go types of the built-in kinds, as {@code go-types.txt} lists them, with every name written in full. */
+/** Parses the Go types of the built-in kinds from {@code go-types.txt}, and fully qualifies their names. */
 final class GoTypes {
 
     private static final Pattern NAME = Pattern.compile("[A-Za-z][A-Za-z0-9.-]*");
     private static final Set<String> BASIC =
             Set.of("bool", "string", "int", "int32", "int64", "uint8", "uint32", "uint64", "float64", "any", "map");
 
-    /** One of: an alias (with {@code underlying}), a struct (with {@code fields}), or a custom type (with neither). */
+    /** An alias (with {@code underlying}), a struct (with {@code fields}), or a custom type (with neither). */
     record Type(String name, String group, String version, String underlying, List<Field> fields, boolean custom) {
 
         String simpleName() {
             return name.substring(name.lastIndexOf('.') + 1);
         }
 
-        /** Whether objects of it carry {@code apiVersion} and {@code kind}. */
+        /** Returns whether the type has {@code apiVersion} and {@code kind}. */
         boolean isKind() {
             return fields.stream().anyMatch(f -> f.inline() && f.type().endsWith(".TypeMeta"));
         }

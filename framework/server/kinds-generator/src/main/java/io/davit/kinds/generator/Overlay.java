@@ -7,7 +7,7 @@ import java.util.List;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.dataformat.yaml.YAMLMapper;
 
-/** The overlay files of plain facts beside this class. */
+/** Reads the overlay files, which are hand-maintained resources in this package. */
 final class Overlay {
 
     private static final YAMLMapper YAML = new YAMLMapper();

@@ -3,8 +3,8 @@ package io.davit.kinds.generator;
 import java.util.Optional;
 
 /**
- * The text of two tellings of one comment: the client models keep how much white space was between two words, but made blanks of it all; the
- * protobuf library's sources keep their lines, but lost the empty ones.
+ * Restores a comment's paragraphs from two lossy copies. The client models preserve the amount of whitespace but turn
+ * it all into spaces, and the protobuf sources preserve line breaks but drop blank lines.
  */
 final class Paragraphs {
 
@@ -20,10 +20,10 @@ final class Paragraphs {
     }
 
     /**
-     * The comment with its paragraphs; empty when these are not two tellings of one.
+     * Returns the comment with its paragraph breaks; empty if the two strings are not the same comment.
      *
-     * @param flat as the client models have it
-     * @param lines joined of the sources' lines
+     * @param flat the comment from the client models
+     * @param lines the joined lines from the protobuf sources
      */
     static Optional<String> restored(String flat, String lines) {
         return new Paragraphs(flat, lines).read();

@@ -10,8 +10,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What the published protobuf library's sources say of messages and their fields: the same texts as the API's documents, also for fields that
- * are objects, of which the {@linkplain ClientModels client models} say nothing.
+ * Reads the comments on messages and fields from the published protobuf library's sources. They match the API's
+ * descriptions and, unlike the {@linkplain ClientModels client models}, also cover object-typed fields.
  */
 final class ProtoComments {
 
@@ -23,7 +23,7 @@ final class ProtoComments {
     private static final Map<String, String> ESCAPES =
             Map.of("&lt;", "<", "&gt;", ">", "&#64;", "@", "&#42;", "*", "&#47;", "/", "&#92;", "\\", "&quot;", "\"");
 
-    /** Plans and markers, which the API's documents leave out too. */
+    /** Matches to-do notes and markers, which the API's descriptions also omit. */
     private static final Pattern TO_AUTHORS = Pattern.compile("[T]ODO|\\+");
 
     private static final List<String> FORMS =
@@ -43,17 +43,20 @@ final class ProtoComments {
         return comments;
     }
 
-    /** The text of a definition such as {@code io.k8s.api.apps.v1.Deployment}; empty when there is none. */
+    /** Returns the comment on a definition such as {@code io.k8s.api.apps.v1.Deployment}; empty if there is none. */
     String message(String definition) {
         return messages.getOrDefault(messageName(definition), "");
     }
 
-    /** The texts of its own fields, by JSON name. */
+    /** Returns the comments on the definition's own fields, by JSON name. */
     Map<String, String> fields(String definition) {
         return fields.getOrDefault(messageName(definition), Map.of());
     }
 
-    /** The type without a class among the client models whose text this is: the models tell it of fields of the type instead. */
+    /**
+     * Finds the type that has this description and no client model class. The client models put such a description on
+     * the fields of that type.
+     */
     Optional<String> form(String told) {
         return FORMS.stream()
                 .filter(form -> words(message(form)).equals(words(told)))
@@ -107,8 +110,8 @@ final class ProtoComments {
     }
 
     /**
-     * A comment's lines as the API's documents show them: lines of a paragraph are joined, indented ones stay, and notes to the authors of
-     * the API are left out.
+     * Formats comment lines as the API's descriptions do: the lines of a paragraph are joined, indented lines are kept,
+     * and notes for API authors are omitted.
      */
     private static String joined(List<String> lines) {
         StringBuilder text = new StringBuilder();
@@ -133,7 +136,7 @@ final class ProtoComments {
         return text.toString().strip();
     }
 
-    /** Takes off the one blank or line end that waits for what follows. */
+    /** Removes the pending trailing space or line break. */
     private static void endLine(StringBuilder text) {
         if (!text.isEmpty()) {
             text.setLength(text.length() - 1);

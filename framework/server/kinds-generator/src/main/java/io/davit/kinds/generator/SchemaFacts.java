@@ -10,7 +10,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** What OpenAPI says of definitions and fields beyond their Go types, from the two overlay files. */
+/** Reads the OpenAPI attributes that Go types do not express from the two overlay files. */
 final class SchemaFacts {
 
     private static final JsonMapper JSON = JsonMapper.shared();
@@ -19,7 +19,7 @@ final class SchemaFacts {
     private final JsonNode onlyInV3;
     private final JsonNode elementEnums;
 
-    /** By the name of a struct that is no definition itself, one that takes its fields in. */
+    /** Maps each embedded struct that is not itself a definition to a struct that embeds it. */
     private final Map<String, String> takers = new HashMap<>();
 
     SchemaFacts(JsonNode facts, JsonNode onlyInV3, JsonNode elementEnums, Collection<GoTypes.Type> types) {
@@ -33,7 +33,7 @@ final class SchemaFacts {
         }
     }
 
-    /** Reads the overlay files; {@code types} are all there are. */
+    /** Reads the overlay files, given all known types. */
     static SchemaFacts read(Collection<GoTypes.Type> types) throws IOException {
         return new SchemaFacts(
                 Overlay.yaml("schema-facts.yaml"),
@@ -50,7 +50,7 @@ final class SchemaFacts {
         return texts(facts.path(told(definition)).path("required"));
     }
 
-    /** The values that OpenAPI lists for a field; none where any are allowed. */
+    /** Returns the enum values of a field; empty if any value is allowed. */
     List<String> values(String definition, String field) {
         JsonNode v3 = onlyInV3.path(definition).path(field).path("enum");
         return texts(
@@ -59,7 +59,7 @@ final class SchemaFacts {
                         : facts.path(definition).path("fields").path(field).path("enum"));
     }
 
-    /** The definition's own facts as a JSON object: map type, type, format, kinds, unions. */
+    /** Returns a definition's attributes as a JSON object: map type, type, format, kinds and unions. */
     ObjectNode ofDefinition(String definition) {
         ObjectNode own = JSON.createObjectNode();
         for (Map.Entry<String, JsonNode> fact : facts.path(definition).properties()) {
@@ -71,8 +71,8 @@ final class SchemaFacts {
     }
 
     /**
-     * A field's facts as a JSON object; {@code default3} and {@code enum3} are those of OpenAPI v3 where they differ, {@code elementEnum}
-     * is what OpenAPI says of the elements of a list or map.
+     * Returns a field's attributes as a JSON object. {@code default3} and {@code enum3} are the OpenAPI v3 values if
+     * they differ, and {@code elementEnum} applies to the elements of a list or map.
      */
     ObjectNode ofField(String definition, String field, String type) {
         ObjectNode own = JSON.createObjectNode();

@@ -9,15 +9,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.jar.JarEntry;
 
-/** The Java sources in a jar on the class path. */
+/** Reads Java sources from a jar on the class path. */
 final class Sources {
 
     private Sources() {}
 
     /**
-     * The lines of every source beside one.
+     * Returns the lines of every source file in the same directory as the given one.
      *
-     * @param one the path of a source that only this jar has, such as {@code /io/kubernetes/client/proto/Meta.java}
+     * @param one the path of a source file that is unique to this jar, such as {@code
+     *     /io/kubernetes/client/proto/Meta.java}
      */
     static List<List<String>> beside(String one) throws IOException {
         URL any = Sources.class.getResource(one);

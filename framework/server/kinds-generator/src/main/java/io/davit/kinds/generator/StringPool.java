@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Texts written once and referred to by number. Number 0 is the empty text. */
+/** A pool of deduplicated strings that are referenced by index. Index 0 is the empty string. */
 final class StringPool {
 
     private final Map<String, Integer> numbers = new LinkedHashMap<>();

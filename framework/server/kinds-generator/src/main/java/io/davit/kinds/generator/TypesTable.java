@@ -9,8 +9,8 @@ import java.util.Set;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Writes {@code types.bin}: the texts, then an index of types with the place of each, then the types. A reader needs the index only;
- * a type is read when it is first asked for.
+ * Writes {@code types.bin}: the string pool, an index with the offset of each type, and then the types. Readers load
+ * only the index, and parse each type on first use.
  */
 final class TypesTable {
 

@@ -17,7 +17,10 @@ import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.databind.JsonNode;
 
-/** What a body says it is, and the words for bodies that are something else or nothing at all. */
+/**
+ * Checks the {@code apiVersion} and {@code kind} of request bodies, and builds the errors for malformed bodies and
+ * unexpected kinds.
+ */
 final class Bodies {
 
     static final String NO_KIND = "couldn't get version/kind; json parse error: ";
@@ -28,25 +31,25 @@ final class Bodies {
     private static final List<String> TEXTS = List.of("apiVersion", "kind");
     private static final Set<String> META_VERSIONS = Set.of("v1", "meta.k8s.io/v1");
 
-    /** The texts at the root of a body. */
+    /** The {@code apiVersion} and {@code kind} of a body. */
     record RootTexts(String apiVersion, String kind, byte[] body) {}
 
     private Bodies() {}
 
-    /** Reads only what {@link #checkKind} needs, from a body that was refused half-way. */
+    /** Reads only the fields that {@link #checkKind} needs, from a body whose decoding failed. */
     static RootTexts rootTexts(byte[] body) {
         JsonNode root;
         try {
             root = JsonDocument.read(body).root();
         } catch (ApiException e) {
-            // YAML: it says what it is to those who read it to the end only
+            // YAML must be parsed completely to find its kind.
             return new RootTexts("", "", body);
         }
         return new RootTexts(
                 root.path("apiVersion").asString(""), root.path("kind").asString(""), body);
     }
 
-    /** Refuses a body whose version or kind is no text, which the API finds out before anything else. */
+    /** Rejects a body whose {@code apiVersion} or {@code kind} is not a string, which kube-apiserver checks first. */
     static void checkTexts(GroupVersionKind expected, byte[] body) {
         try (JsonParser json = Json.mapper().createParser(body)) {
             json.nextToken();
@@ -55,11 +58,11 @@ final class Bodies {
                 json.skipChildren();
             }
         } catch (JacksonException e) {
-            // no JSON to the end: that is somebody else's complaint
+            // Syntax errors are reported by the decoder.
         }
     }
 
-    /** As {@link #checkTexts(GroupVersionKind, byte[])}, of what has been read from the body already. */
+    /** Like {@link #checkTexts(GroupVersionKind, byte[])}, for a body that is already parsed. */
     static void checkTexts(GroupVersionKind expected, JsonNode root, byte[] body) {
         for (Map.Entry<String, JsonNode> field : root.properties()) {
             checkText(expected, field.getKey(), field.getValue().asToken(), body);
@@ -81,7 +84,7 @@ final class Bodies {
         }
     }
 
-    /** The kind of the body, with what it doesn't say taken from what is expected. Any other kind is a bad request. */
+    /** Returns the body's kind, with omitted parts taken from the expected kind. Any other kind is a bad request. */
     static GroupVersionKind checkKind(GroupVersionKind expected, StructType type, RootTexts said) {
         GroupVersionKind actual = withDefaults(expected, said);
         if (actual.equals(expected)) {
@@ -113,7 +116,10 @@ final class Bodies {
                         + "." + expected.kind() + "): unknown conversion");
     }
 
-    /** Options are registered in every group and version, other kinds of {@code meta/v1} in none of them. */
+    /**
+     * Returns whether the kind is registered. Options kinds are registered in every group and version, and other {@code
+     * meta/v1} kinds in none.
+     */
     private static boolean registered(TypeTable table, GroupVersionKind kind) {
         StructType type = table.kind(kind);
         boolean everywhere = type != null
@@ -121,7 +127,10 @@ final class Bodies {
         return everywhere && knows(table, kind.groupVersion());
     }
 
-    /** Versions before v1 are no longer served, but what they are is still known: {@code apiextensions.k8s.io/v1beta1}. */
+    /**
+     * Returns whether the version is no longer served but still recognized, such as {@code
+     * apiextensions.k8s.io/v1beta1}.
+     */
     private static boolean formerVersion(GroupVersionKind kind) {
         return !kind.group().isEmpty() && kind.version().matches("v\\d+(alpha|beta)\\d+");
     }
@@ -130,7 +139,7 @@ final class Bodies {
         return META_VERSIONS.contains(groupVersion.toString()) || table.knows(groupVersion);
     }
 
-    /** Whether one object is served in both: versions of a group, and events in their two groups. */
+    /** Returns whether both kinds represent the same object: versions of one group, or Events in their two groups. */
     private static boolean sameObject(GroupVersionKind one, GroupVersionKind other) {
         return one.group().equals(other.group()) || one.kind().equals("Event");
     }
@@ -164,7 +173,7 @@ final class Bodies {
                 + why + " (" + summary(body) + ")");
     }
 
-    /** Why bytes are no JSON. */
+    /** Describes the body's JSON syntax error. */
     static String syntaxProblem(byte[] body) {
         if (body.length > 0 && notUtf8Json(body)) {
             return "invalid character '" + (char) (body[0] & 0xff) + "' looking for beginning of value";
@@ -192,13 +201,13 @@ final class Bodies {
                 + "\"json:\\\"apiVersion,omitempty\\\"\"; Kind string \"json:\\\"kind,omitempty\\\"\" }";
     }
 
-    /** Byte order marks and UTF-16 are no JSON to the API, though they are to Jackson. */
+    /** Detects byte order marks and UTF-16, which Jackson accepts but kube-apiserver does not. */
     static boolean notUtf8Json(byte[] body) {
         int first = body.length == 0 ? 0 : body[0] & 0xff;
         return first == 0 || first >= 0x80 || (body.length > 1 && body[1] == 0);
     }
 
-    /** The beginning of a body for a message: as it is when it is a JSON object, else in hexadecimal. */
+    /** Returns the start of a body for an error message: as text if it is a JSON object, otherwise in hexadecimal. */
     private static String summary(byte[] body) {
         if (body.length == 0) {
             return "<empty>";

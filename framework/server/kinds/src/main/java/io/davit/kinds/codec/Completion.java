@@ -10,18 +10,19 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Brings an object that was read and then changed back into the form that Go's structs are written in: empty values that are left
- * out go, those that are always written come. Types are taken on trust.
+ * Normalizes a modified object to the form in which Go serializes its struct: empty {@code omitempty} fields are
+ * removed, and other missing fields are added. Field types are not checked.
  */
 enum Completion {
-    /** As an object is written that was stored, which makes empty lists and maps none. */
+    /** The form of a stored object, in which empty lists and maps are nil. */
     STORED,
     /**
-     * As an object is written that has not been stored yet, for finding out what it changes: an empty list that is always written is
-     * one, and no null. Within lists that are owned as a whole, an empty list or map differs from none.
+     * The form of an object before it is stored, used to find the fields that it changes. An empty list without {@code
+     * omitempty} stays a list instead of becoming null. Inside atomic lists, an empty list or map differs from an
+     * absent one.
      */
     SENT,
-    /** Within such a list. */
+    /** The form inside an atomic list of an object that is not stored yet. */
     LISTED;
 
     void complete(ObjectNode object, StructType type) {
@@ -43,7 +44,7 @@ enum Completion {
         return !listType.equals("map") && !listType.equals("set");
     }
 
-    /** The same object, its members in the order of the struct. */
+    /** Returns the object with its fields in the order of the Go struct. */
     static ObjectNode ordered(ObjectNode object, StructType type) {
         ObjectNode result = Json.object();
         for (Field field : type.fields()) {
@@ -119,7 +120,7 @@ enum Completion {
         };
     }
 
-    /** Whether the value is what its Go type starts as, so that {@code omitempty} would leave it out. */
+    /** Returns whether the value is empty in the sense of Go's {@code omitempty}. */
     private static boolean empty(JsonNode value, GoType type) {
         if (value.isNull()) {
             return true;

@@ -7,11 +7,12 @@ import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A body that could be read.
+ * A successfully decoded request body.
  *
- * @param object the object, complete, with {@code apiVersion} and {@code kind}
- * @param kind what the body said it is, or what was expected where it said nothing
- * @param problems fields that are unknown or given twice, as texts, in the order found: {@code unknown field "spec.foo"}
+ * @param object the normalized object, with {@code apiVersion} and {@code kind}
+ * @param kind the kind in the body, or the expected kind if the body omits it
+ * @param problems a message for each unknown or duplicate field in the order found, such as {@code unknown field
+ *     "spec.foo"}
  */
 public record Decoded(ObjectNode object, GroupVersionKind kind, List<String> problems) {
 
@@ -21,7 +22,7 @@ public record Decoded(ObjectNode object, GroupVersionKind kind, List<String> pro
         problems = List.copyOf(problems);
     }
 
-    /** The problems as {@code Warning} headers tell them. */
+    /** Returns the problems formatted as {@code Warning} headers. */
     public List<String> warnings() {
         List<String> warnings = new ArrayList<>();
         for (String problem : problems) {
@@ -31,12 +32,15 @@ public record Decoded(ObjectNode object, GroupVersionKind kind, List<String> pro
         return warnings;
     }
 
-    /** The text of {@code fieldValidation=Strict}'s complaint, without what is complained about; empty when all is well. */
+    /**
+     * Returns the error for {@code fieldValidation=Strict}, without the prefix that names the kind; empty if there are
+     * no problems.
+     */
     public String strictError() {
         return problems.isEmpty() ? "" : "strict decoding error: " + String.join(", ", problems);
     }
 
-    /** Refuses the body if it has problems, as {@code fieldValidation=Strict} asks for. */
+    /** Rejects the body if it has problems, as {@code fieldValidation=Strict} requires. */
     public void refuseProblems() {
         if (!problems.isEmpty()) {
             throw ApiException.badRequest(kind.kind() + " in version \"" + kind.version() + "\" cannot be handled as a "

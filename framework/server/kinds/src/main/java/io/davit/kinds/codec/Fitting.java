@@ -12,8 +12,8 @@ import tools.jackson.databind.node.LongNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Makes a tree fit a Go type the way upstream copies generic maps into structs, as it does after a strategic merge patch: without
- * naming the place of a misfit, in the order of the structs, and with numbers converted where they can be.
+ * Coerces a tree to a Go type like Kubernetes' unstructured converter, which runs after a strategic merge patch. Fields
+ * are visited in struct order, numbers are converted if possible, and errors do not include the field path.
  */
 final class Fitting {
 
@@ -28,7 +28,7 @@ final class Fitting {
 
     private Fitting() {}
 
-    /** The first misfit; empty when there is none, and then the tree has been made to fit. */
+    /** Coerces the tree in place, and returns the first type mismatch; empty on success. */
     static String problem(ObjectNode tree, StructType type) {
         try {
             struct(tree, type);
@@ -100,7 +100,7 @@ final class Fitting {
         return value;
     }
 
-    /** Types that read themselves refuse in their own words. */
+    /** Types with custom unmarshaling have their own error messages. */
     private static JsonNode custom(JsonNode value, GoType.Custom type) {
         try (JsonParser parser = Json.mapper().treeAsTokens(value)) {
             parser.nextToken();
@@ -120,7 +120,7 @@ final class Fitting {
                 if (value.isString()) {
                     yield value;
                 }
-                // Go could make a letter of a number, so it words that refusal differently.
+                // Go can convert an integer to a string, so the message for integers differs.
                 throw value.isIntegralNumber() ? unfit("int64", type) : unknown("string");
             }
             case BOOL -> {

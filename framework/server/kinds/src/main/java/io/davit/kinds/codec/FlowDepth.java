@@ -1,7 +1,8 @@
 package io.davit.kinds.codec;
 
 /**
- * Tells early whether a YAML text that is JSON, or nearly so, nests too deeply: the parser takes a millisecond for each further level.
+ * Detects excessive nesting in flow-style YAML before parsing, because the parser takes about a millisecond for each
+ * additional level.
  */
 final class FlowDepth {
 
@@ -12,7 +13,7 @@ final class FlowDepth {
         this.text = text;
     }
 
-    /** False also where it cannot be told without a parser. */
+    /** Returns whether the nesting exceeds the limit; false if that cannot be determined without parsing. */
     static boolean exceeds(int most, String text) {
         return new FlowDepth(text).exceeds(most);
     }
@@ -36,7 +37,7 @@ final class FlowDepth {
         return false;
     }
 
-    /** Only what stands where a value or a key begins is a string. */
+    /** Skips a quoted string. A quote starts one only at the beginning of a key or value. */
     private boolean passString(char before) {
         if ("[{,:".indexOf(before) < 0) {
             return false;

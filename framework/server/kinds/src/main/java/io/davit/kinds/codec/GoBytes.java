@@ -3,12 +3,12 @@ package io.davit.kinds.codec;
 import java.util.Base64;
 import org.jspecify.annotations.Nullable;
 
-/** Base64 as Go reads it: standard alphabet, padded, line ends ignored, left-over bits ignored. */
+/** Decodes Base64 as Go does: with the standard alphabet and padding, ignoring line breaks and unused bits. */
 final class GoBytes {
 
     private GoBytes() {}
 
-    /** The text in its canonical form; null when it is no base64. */
+    /** Returns the canonical encoding, or null if the string is not valid Base64. */
     static @Nullable String canonical(String text) {
         String bare = text.indexOf('\n') < 0 && text.indexOf('\r') < 0
                 ? text
@@ -24,7 +24,10 @@ final class GoBytes {
         }
     }
 
-    /** Why {@link #canonical} refused: the place of the first byte that is not base64, or of an unfinished group of four. */
+    /**
+     * Returns the error for a string that {@link #canonical} rejects, with the offset of the first invalid byte or
+     * incomplete group.
+     */
     static String problem(String text) {
         int inGroup = 0;
         for (int i = 0; i < text.length(); i++) {

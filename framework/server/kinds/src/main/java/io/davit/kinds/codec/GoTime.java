@@ -8,14 +8,17 @@ import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import org.jspecify.annotations.Nullable;
 
-/** Times as the API takes and writes them: RFC 3339 with a zone in, UTC and whole seconds (micro times: six digits) out. */
+/**
+ * Normalizes timestamps as Kubernetes does. The input is RFC 3339 with an offset; the output is in UTC, with whole
+ * seconds, or with six fractional digits for {@code MicroTime}.
+ */
 final class GoTime {
 
     private static final Instant ZERO = Instant.parse("0001-01-01T00:00:00Z");
 
     private GoTime() {}
 
-    /** The time in the API's form; null for Go's empty time, the first moment of the year 1. */
+    /** Returns the normalized timestamp, or null for Go's zero time, the start of year 1. */
     static @Nullable String normal(String text, boolean micro) {
         try {
             Instant time =

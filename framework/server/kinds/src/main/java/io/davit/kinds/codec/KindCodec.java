@@ -19,13 +19,15 @@ import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.databind.node.StringNode;
 
 /**
- * Reads bodies of one built-in kind. What comes out is what kube-apiserver would write after reading the same: nulls and empty
- * values left out or written as the Go type asks, times, quantities and bytes in their canonical form.
+ * Decodes request bodies of one built-in kind. The result is what kube-apiserver would serialize after decoding the
+ * same body: nulls and empty values follow the Go type, and times, quantities and bytes are canonical.
  *
- * <p>A body that cannot be read, or is of another kind, is a bad request with upstream's message. Fields that are unknown or given
- * twice are dropped (of equal ones the last counts) and reported.
+ * <p>A malformed body or another kind is a bad request with kube-apiserver's message. Unknown fields are dropped, the
+ * last of duplicate fields wins, and both are reported.
  *
- * @see <a href="https://kubernetes.io/docs/reference/using-api/api-concepts/#validation-for-unrecognized-or-duplicate-fields">Field validation</a>
+ * @see <a
+ *     href="https://kubernetes.io/docs/reference/using-api/api-concepts/#validation-for-unrecognized-or-duplicate-fields">Field
+ *     validation</a>
  */
 public final class KindCodec {
 
@@ -39,7 +41,10 @@ public final class KindCodec {
         this.type = type;
     }
 
-    /** The codec of a built-in kind; null when the kind is not built in. Kinds of {@code meta/v1} are known in every group. */
+    /**
+     * Returns the codec of a built-in kind, or null for any other kind. Kinds of {@code meta/v1} are found in every
+     * group.
+     */
     public static @Nullable KindCodec of(GroupVersionKind kind) {
         KindCodec known = KNOWN.get(kind);
         if (known == null) {
@@ -82,7 +87,7 @@ public final class KindCodec {
         }
     }
 
-    /** The first document counts. */
+    /** Decodes the first document of a YAML body. */
     public Decoded decodeYaml(byte[] body) {
         YamlBody yaml;
         try {
@@ -93,12 +98,15 @@ public final class KindCodec {
         return decodeTree(yaml.root(), body, yaml.problems());
     }
 
-    /** A tree, such as the outcome of a patch. It is not changed. */
+    /** Decodes a tree, such as the result of a patch, without modifying it. */
     public Decoded decode(JsonNode tree) {
         return decodeTree(tree, null, List.of());
     }
 
-    /** The value because of which {@link #decode} refuses a tree; null when it does not, or for another reason. */
+    /**
+     * Returns the invalid value for which {@link #decode} rejects a tree; null if the tree is accepted or is rejected
+     * for another reason.
+     */
     public @Nullable Unreadable unreadable(JsonNode tree) {
         return unreadable(tree, type);
     }
@@ -115,19 +123,19 @@ public final class KindCodec {
     }
 
     /**
-     * Brings an object that {@code decode} gave and that was changed since back into the written form, in place: empty values that
-     * are left out go, those that are always written come. An object that was not changed stays as it is.
+     * Normalizes a decoded object in place after it was modified: empty {@code omitempty} fields are removed, and other
+     * missing fields are added. An unmodified object is left unchanged.
      */
     public void complete(ObjectNode object) {
         Completion.STORED.complete(object, type);
     }
 
-    /** The same for an object that has not been stored yet, in which an empty list that is always written is no null. */
+    /** Like {@link #complete}, for an object that is not stored yet, in which an empty list does not become null. */
     public void completeSent(ObjectNode object) {
         Completion.SENT.complete(object, type);
     }
 
-    /** An object that {@code decode} gave, with its members in the order of the Go structs; those of no struct come last. */
+    /** Returns a decoded object with its fields in the order of the Go structs, and unknown fields last. */
     public ObjectNode ordered(ObjectNode object) {
         ObjectNode result = Completion.ordered(object, type);
         result.remove(List.of("kind", "apiVersion"));
@@ -140,7 +148,7 @@ public final class KindCodec {
         return whole.setAll(result);
     }
 
-    /** As {@link Fitting#problem}, for an object of this kind. */
+    /** Applies {@link Fitting#problem} to an object of this kind. */
     public String fit(ObjectNode object) {
         return Fitting.problem(object, type);
     }
@@ -160,7 +168,7 @@ public final class KindCodec {
         }
     }
 
-    /** A body that is refused half-way may still be of another kind, which then is the complaint. */
+    /** If decoding fails and the body is of another kind, the wrong kind is reported instead. */
     private ObjectNode read(TypedReader reader, byte[] body) {
         try {
             return reader.read(type);
@@ -192,7 +200,7 @@ public final class KindCodec {
         return new Decoded(whole, said, problems);
     }
 
-    /** Kind and version come first, as everywhere in the API. */
+    /** Puts {@code kind} and {@code apiVersion} first, as Kubernetes does. */
     private static ObjectNode withKind(ObjectNode object, GroupVersionKind kind) {
         if (object.has("kind") && object.has("apiVersion")) {
             return object;
@@ -206,36 +214,36 @@ public final class KindCodec {
         return whole;
     }
 
-    /** The refusal of a body in another encoding whose beginning could not even be understood. */
+    /** Creates the error for a body in another encoding whose header cannot be parsed. */
     public ApiException unrecognized(String why, byte[] body) {
         return Bodies.unrecognized(expected, why, body);
     }
 
-    /** The refusal of a body of the right kind with this problem in it. */
+    /** Creates the error for a body of this kind that cannot be decoded. */
     public ApiException refused(String problem) {
         return refused(expected, problem);
     }
 
-    /** The same for any kind. */
+    /** Creates the error for a body of the given kind that cannot be decoded. */
     public static ApiException refused(GroupVersionKind kind, String problem) {
         return refused(kind, kind, problem);
     }
 
-    /** The same for a body that says it is of another kind. */
+    /** Creates the error for a body whose declared kind differs from the expected one. */
     public static ApiException refused(GroupVersionKind said, GroupVersionKind expected, String problem) {
         return ApiException.badRequest(said.kind() + " in version \"" + said.version() + "\" cannot be handled as a "
                 + expected.kind() + ": " + problem);
     }
 
-    /** The refusal of a body that is no JSON or doesn't say what it is, for any kind. */
+    /** Creates the error for a body that is not JSON or does not declare its kind. */
     public static ApiException unrecognized(GroupVersionKind kind, String why, byte[] body) {
         return Bodies.unrecognized(kind, why, body);
     }
 
     /**
-     * Refuses a body that is no object, or whose version and kind are no texts, for any kind.
+     * Rejects a body that is not an object, or whose {@code apiVersion} or {@code kind} is not a string.
      *
-     * @return what it says of its version and kind, either of which may be missing
+     * @return the declared version and kind, either of which may be empty
      */
     public static GroupVersionKind said(GroupVersionKind expected, JsonNode root, byte[] body) {
         if (!root.isObject() && !root.isNull()) {
@@ -246,14 +254,14 @@ public final class KindCodec {
                 .kind(root.path("kind").asString(""));
     }
 
-    /** Reads a JSON body of any kind, whatever it is. */
+    /** Parses a JSON body without checking it against a type. */
     public static JsonDocument document(GroupVersionKind expected, byte[] body) {
         try {
             if (!Bodies.notUtf8Json(body)) {
                 return JsonDocument.read(body);
             }
         } catch (ApiException e) {
-            // told below, in the words of the API
+            // Reported below, with kube-apiserver's message.
         }
         throw unrecognized(expected, Bodies.NO_KIND + Bodies.syntaxProblem(body), body);
     }

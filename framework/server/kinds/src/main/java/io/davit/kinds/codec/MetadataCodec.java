@@ -11,10 +11,10 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Reads the metadata of an object whose other fields are no business of the built-in types: that of a custom resource.
+ * Decodes the metadata of a custom resource, whose other fields have no built-in type.
  *
- * <p>What comes out is what kube-apiserver keeps of the same: empty texts, lists and maps are left out, times are in their canonical
- * form, unknown fields are dropped.
+ * <p>The result matches kube-apiserver's: empty strings, lists and maps are omitted, times are canonical, and unknown
+ * fields are dropped.
  */
 public final class MetadataCodec {
 
@@ -23,16 +23,16 @@ public final class MetadataCodec {
     private MetadataCodec() {}
 
     /**
-     * Metadata that was read.
+     * Decoded metadata.
      *
-     * @param problems what strict decoding minds: {@code unknown field "metadata.x"}
+     * @param problems the strict decoding errors, such as {@code unknown field "metadata.x"}
      */
     public record Metadata(ObjectNode metadata, List<String> problems) {}
 
     /**
-     * Reads a tree, which is not changed; null is the empty metadata.
+     * Decodes a tree without modifying it. Null yields empty metadata.
      *
-     * @throws ApiException a bad request that says nothing but what is wrong, when the tree cannot be metadata
+     * @throws ApiException a bad request whose message is only the decoding error, if the tree is not valid metadata
      */
     public static Metadata decode(JsonNode tree) {
         try (JsonParser parser = Json.mapper().treeAsTokens(tree)) {
@@ -50,7 +50,7 @@ public final class MetadataCodec {
         }
     }
 
-    /** The value because of which {@link #decode} refuses a tree; null when it does not. */
+    /** Returns the invalid value for which {@link #decode} rejects a tree, or null if it is accepted. */
     public static @Nullable Unreadable unreadable(JsonNode tree) {
         return KindCodec.unreadable(tree, TYPE);
     }

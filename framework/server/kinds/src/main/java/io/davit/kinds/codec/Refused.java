@@ -1,6 +1,6 @@
 package io.davit.kinds.codec;
 
-/** Stops reading at once: the value of a field with a JSON form of its own cannot be read. */
+/** Aborts decoding if a value with a custom JSON format, such as a time or quantity, is invalid. */
 final class Refused extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

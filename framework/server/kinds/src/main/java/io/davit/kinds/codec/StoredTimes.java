@@ -6,14 +6,16 @@ import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 
-/** Reads the times in objects. Nearly all are whole seconds in UTC, for which the JDK's parser is slow. */
+/** Parses the timestamps in objects, with a fast path for whole seconds in UTC, because the JDK's parser is slow. */
 public final class StoredTimes {
 
     private static final String USUAL = "0000-00-00T00:00:00Z";
 
     private StoredTimes() {}
 
-    /** @throws DateTimeException if the text is no RFC 3339 time */
+    /**
+     * @throws DateTimeException if the string is not an RFC 3339 timestamp
+     */
     public static Instant parse(String text) {
         if (!isUsual(text)) {
             return OffsetDateTime.parse(text).toInstant();

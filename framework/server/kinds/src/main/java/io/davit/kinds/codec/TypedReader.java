@@ -27,10 +27,11 @@ import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.databind.node.StringNode;
 
 /**
- * Reads JSON tokens into the tree that Go would write after reading the same JSON into a struct. One reader reads one body.
+ * Decodes JSON tokens into the tree that Go would serialize after unmarshaling the same JSON into a struct. An instance
+ * decodes one body.
  *
- * <p>A value of the wrong type is remembered, and reading goes on: the first one counts. A value that only its own form can judge
- * (a time, a quantity) stops the reading and counts more.
+ * <p>After a type mismatch, decoding continues, and the first mismatch is reported. An invalid value with a custom
+ * format, such as a time or quantity, aborts decoding and takes precedence.
  */
 final class TypedReader {
 
@@ -48,7 +49,9 @@ final class TypedReader {
         this(parser, "");
     }
 
-    /** @param within where the value is, as problems tell of it; empty for a whole body */
+    /**
+     * @param within the path of the value in error messages; empty for an entire body
+     */
     TypedReader(JsonParser parser, String within) {
         this.parser = parser;
         path.append(within);
@@ -60,12 +63,12 @@ final class TypedReader {
         return value instanceof ObjectNode object ? object : (ObjectNode) Zero.ofType(type);
     }
 
-    /** Reads a value that is part of something, to see whether it can be read. */
+    /** Checks that a nested value can be decoded. */
     void check(GoType type) {
         value(type, null);
     }
 
-    /** What was wrong with the first value of a wrong type; null when none was. */
+    /** Returns the first type mismatch, or null if there was none. */
     @Nullable
     Unreadable typeError() {
         return typeError;
@@ -75,7 +78,10 @@ final class TypedReader {
         return new ArrayList<>(problems);
     }
 
-    /** The value, null for the empty one. {@code existing} is what an equal member before this one left. */
+    /**
+     * Decodes a value; returns null for the zero value. {@code existing} is the value of an earlier duplicate of this
+     * field.
+     */
     private @Nullable JsonNode value(GoType type, @Nullable JsonNode existing) {
         JsonToken token = parser.currentToken();
         return switch (type) {
@@ -132,7 +138,7 @@ final class TypedReader {
         return Json.mapper().getNodeFactory().numberNode(number);
     }
 
-    /** The node that parsing the same digits gives. */
+    /** Returns the node that parsing this integer from JSON would produce. */
     private static JsonNode whole(long value) {
         return value == (int) value ? IntNode.valueOf((int) value) : LongNode.valueOf(value);
     }
@@ -200,7 +206,10 @@ final class TypedReader {
         return written(fields, values);
     }
 
-    /** An empty list or map stays what it is: messages and some rules tell it from none. Storing it makes it none. */
+    /**
+     * Preserves empty lists and maps, because messages and some validations distinguish them from nil. They become nil
+     * when stored.
+     */
     private static ObjectNode written(List<Field> fields, @Nullable JsonNode[] values) {
         ObjectNode object = Json.object();
         for (int i = 0; i < values.length; i++) {
@@ -259,7 +268,7 @@ final class TypedReader {
         return sorted ? object : sorted(object);
     }
 
-    /** Go writes maps in the order of their keys. */
+    /** Sorts a map by key, as Go does when serializing. */
     private static ObjectNode sorted(ObjectNode object) {
         TreeMap<String, JsonNode> ordered = new TreeMap<>();
         object.properties().forEach(member -> ordered.put(member.getKey(), member.getValue()));
@@ -285,7 +294,7 @@ final class TypedReader {
         };
     }
 
-    /** Bytes may come as a list of numbers. */
+    /** Decodes bytes that are given as a list of numbers. */
     private @Nullable JsonNode byteList() {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         GoType.Basic each = new GoType.Basic(GoType.Primitive.INT32, "uint8");
@@ -362,7 +371,7 @@ final class TypedReader {
         StructType schema =
                 TypeTable.get().required("io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSONSchemaProps");
         if (token == JsonToken.START_OBJECT) {
-            // Go reads these by a function of their own, which tells nobody of fields that it does not know
+            // Go uses a custom unmarshaler for these, which does not report unknown fields.
             boolean outer = silent;
             silent = true;
             JsonNode value = value(schema, null);
@@ -439,7 +448,7 @@ final class TypedReader {
         }
     }
 
-    /** Lone halves of surrogate pairs cannot be written as UTF-8: they become the replacement character, as in Go. */
+    /** Replaces unpaired surrogates, which UTF-8 cannot encode, with U+FFFD, as Go does. */
     private static String wellFormed(String text) {
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);

@@ -1,21 +1,21 @@
 package io.davit.kinds.codec;
 
-/** What keeps a value from being read as what its field holds. */
+/** The reason why a value cannot be decoded into its field's type. */
 public sealed interface Unreadable {
 
-    /** In the words of Go's JSON, which clients know. */
+    /** Returns the message of Go's {@code encoding/json}. */
     String text();
 
     /**
-     * It is of another type.
+     * The value has the wrong JSON type.
      *
-     * @param found what is there, such as {@code string} or {@code number 1.5}
-     * @param place the field, such as {@code Deployment.spec.replicas}; empty for a value in no field
-     * @param type what should be there, such as {@code int32}
+     * @param found the actual value, such as {@code string} or {@code number 1.5}
+     * @param place the field, such as {@code Deployment.spec.replicas}; empty if the value is not in a field
+     * @param type the expected type, such as {@code int32}
      */
     record WrongType(String found, String place, String type) implements Unreadable {
 
-        /** Whether it is a number with a fraction or an exponent where a whole one should be. */
+        /** Returns whether a number has a fraction or exponent where an integer is expected. */
         public boolean isFraction() {
             return found.startsWith("number ")
                     && found.chars().anyMatch(c -> c == '.' || c == 'e' || c == 'E')
@@ -34,6 +34,6 @@ public sealed interface Unreadable {
         }
     }
 
-    /** Its form is not that of a time, a quantity and the like. */
+    /** The value has an invalid format for its type, such as a time or quantity. */
     record Malformed(String text) implements Unreadable {}
 }

@@ -32,15 +32,15 @@ import tools.jackson.databind.node.NullNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A document of a YAML text as a JSON tree, read as the API reads YAML: with YAML 1.1's booleans, numbers and merge keys.
+ * A YAML document, converted to a JSON tree as kube-apiserver does: with YAML 1.1 booleans, numbers and merge keys.
  *
- * <p>Depth and the number of nodes are bounded, aliases included.
+ * <p>The depth and the number of nodes are limited, including nodes expanded from aliases.
  */
 public final class YamlBody {
 
     private static final int MAX_NODES = 1_000_000;
 
-    /** Half a million lists and maps at a depth of 20: seconds of work. */
+    /** Equivalent to half a million collections at depth 20, which takes seconds to parse. */
     private static final long MAX_LEVELS = 10_000_000;
 
     private static final int MAX_BYTES = 64 << 20;
@@ -49,7 +49,7 @@ public final class YamlBody {
 
     private final Iterator<Event> events;
     private final Map<String, JsonNode> anchors = new HashMap<>();
-    /** The anchors of the collections that are being read. */
+    /** The anchors of the collections that are currently open. */
     private final Set<String> open = new HashSet<>();
 
     private final List<String> duplicates = new ArrayList<>();
@@ -59,12 +59,12 @@ public final class YamlBody {
     private int nodes;
     private int depth;
 
-    /** The depths of all lists and maps in brackets, added up. */
+    /** The sum of the depths of all flow-style collections. */
     private long levels;
 
     private boolean tooDeep;
 
-    /** A text that is no YAML, or too much of it. */
+    /** Thrown if the input is not valid YAML or exceeds a limit. */
     public static final class Unreadable extends Exception {
 
         private static final long serialVersionUID = 1L;
@@ -83,14 +83,14 @@ public final class YamlBody {
         this.events = events;
     }
 
-    /** The first document of a text. */
+    /** Parses the first document. */
     public static YamlBody read(byte[] text) throws Unreadable {
         YamlBody body = new YamlBody(parse(text));
         body.document();
         return body;
     }
 
-    /** All documents of a text, such as a file of manifests. The limits are for all of them together. */
+    /** Parses all documents, such as a file of manifests. The limits apply to their total. */
     public static List<YamlBody> readAll(byte[] text) throws Unreadable {
         Iterator<Event> events = parse(text);
         List<YamlBody> all = new ArrayList<>();
@@ -115,27 +115,27 @@ public final class YamlBody {
         return new Parse(settings).parseString(YamlTabs.toSpaces(characters)).iterator();
     }
 
-    /** The tree; null's node for an empty text. */
+    /** Returns the tree, which is a null node for empty input. */
     public JsonNode root() {
         return root;
     }
 
-    /** The complaint about keys that are set twice, of which the last counts; no more than one entry. */
+    /** Returns at most one message, which lists the duplicate keys. The last value of each wins. */
     public List<String> problems() {
         return duplicates.isEmpty() ? List.of() : List.of(Decoded.yamlProblem(duplicates));
     }
 
-    /** The keys that are set twice, each with the line of its second value. */
+    /** Returns the duplicate keys, each with the line of its second value. */
     public List<String> duplicates() {
         return List.copyOf(duplicates);
     }
 
-    /** The line of the text on which the document begins, from 1 on. */
+    /** Returns the one-based line on which the document starts. */
     public int line() {
         return line;
     }
 
-    /** Reads the next document; false when there is none. */
+    /** Reads the next document; returns false if there is none. */
     private boolean document() throws Unreadable {
         try {
             return nextDocument();
@@ -149,8 +149,8 @@ public final class YamlBody {
     }
 
     /**
-     * The limits of depth hold for what nobody reads as well: between brackets, the parser takes longer for each further level, and again
-     * for all that is there.
+     * Returns the next event and enforces the depth limits, even for skipped content, because parsing time grows with
+     * the depth of flow-style collections.
      */
     private Event next() throws Unreadable {
         last = events.next();
@@ -189,10 +189,12 @@ public final class YamlBody {
         return false;
     }
 
-    /** What is no YAML at all is told before what it means, and before the end of a document nobody knows whether it is any. */
+    /**
+     * Reads to the end of the document, because a syntax error anywhere in it takes precedence over semantic errors.
+     */
     private void readOn() throws Unreadable {
         while (events.hasNext() && next().getEventId() != Event.ID.DocumentEnd) {
-            // only the parser's own complaints count
+            // Only syntax errors matter here.
         }
     }
 
@@ -227,7 +229,7 @@ public final class YamlBody {
         return node.deepCopy();
     }
 
-    /** Copies of aliased nodes count like nodes, so that a short text cannot grow without end. */
+    /** Counts nodes, including copies made for aliases, so that a short document cannot expand without limit. */
     private void count(JsonNode node) throws Unreadable {
         nodes += 1;
         if (nodes > MAX_NODES) {
@@ -284,7 +286,7 @@ public final class YamlBody {
         return key.getScalarStyle() == ScalarStyle.PLAIN && key.getValue().equals("<<");
     }
 
-    /** The first of several merged maps wins; the map's own keys win over all. */
+    /** Applies a merge key. The map's own keys take precedence, followed by the merged maps in order. */
     private static void merge(JsonNode from, ObjectNode into) throws Unreadable {
         if (from instanceof ObjectNode object) {
             object.properties().forEach(member -> into.putIfAbsent(member.getKey(), member.getValue()));

@@ -5,8 +5,8 @@ import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
 /**
- * A list or a map where a key should be, in Go's syntax, as upstream shows it: <code>name: {{ .Values.name }}</code>, a template that
- * was sent without being rendered, is the most common.
+ * Formats a list or map that is used as a key in Go syntax, for kube-apiserver's error message. The usual cause is an
+ * unrendered template such as <code>name: {{ .Values.name }}</code>.
  */
 final class YamlKey {
 

@@ -15,7 +15,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.NullNode;
 import tools.jackson.databind.node.StringNode;
 
-/** What a plain YAML scalar means, by YAML 1.1. */
+/** Resolves plain scalars according to YAML 1.1. */
 final class YamlScalar {
 
     private static final Set<String> NULLS = Set.of("", "~", "null", "Null", "NULL");
@@ -42,7 +42,7 @@ final class YamlScalar {
         }
     }
 
-    /** A scalar that says what it is. */
+    /** Resolves a scalar with an explicit tag. */
     static JsonNode tagged(String value, String tag) throws YamlBody.Unreadable {
         JsonNode read = plain(value);
         if (read.isString()) {
@@ -103,7 +103,10 @@ final class YamlScalar {
                         : Json.mapper().getNodeFactory().numberNode(value.doubleValue());
     }
 
-    /** Decimal, 0x, 0b, 0o, or octal by a leading nought; null when it is none of them. */
+    /**
+     * Parses a decimal, {@code 0x}, {@code 0b}, {@code 0o} or leading-zero octal integer; returns null for anything
+     * else.
+     */
     private static @Nullable BigInteger whole(String text) {
         boolean signed = text.startsWith("-") || text.startsWith("+");
         String digits = signed ? text.substring(1) : text;

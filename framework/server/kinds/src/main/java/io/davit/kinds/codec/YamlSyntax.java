@@ -9,10 +9,10 @@ import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.ScannerException;
 
-/** Why a text is no YAML, in the words of libyaml, which clients of the API know. */
+/** Translates YAML syntax errors into libyaml's messages, which kube-apiserver returns. */
 final class YamlSyntax {
 
-    /** A complaint of our parser by its beginning, and libyaml's for the same fault. */
+    /** The prefix of a SnakeYAML message, and libyaml's message for the same error. */
     private record Words(String ours, String libyaml) {}
 
     private static final String SEQUENCE = "while parsing a block collection";
@@ -46,12 +46,17 @@ final class YamlSyntax {
 
     private YamlSyntax() {}
 
-    /** @param before what was read last */
+    /**
+     * @param before the last event that was read
+     */
     static String complaint(MarkedYamlEngineException e, @Nullable Event before) {
         return "yaml: " + line(e) + problem(e, before);
     }
 
-    /** Where it was noticed: upstream counts lines from 1 in its scanner, from 0 in its parser, and does not number the first. */
+    /**
+     * Formats the line number like libyaml, whose scanner counts from 1 and whose parser counts from 0, omitting it for
+     * the first line.
+     */
     private static String line(MarkedYamlEngineException e) {
         int line = e.getProblemMark().map(Mark::getLine).orElse(0) + (endsInALine(e) ? 1 : 0);
         if (line == 0) {
@@ -60,7 +65,7 @@ final class YamlSyntax {
         return "line " + (e instanceof ScannerException ? line + 1 : line) + ": ";
     }
 
-    /** The end of a text comes after its last line, also when that line has no end. */
+    /** Returns whether the input ends without a line break. libyaml still places the end on the following line. */
     private static boolean endsInALine(MarkedYamlEngineException e) {
         @Nullable String problem = e.getProblem();
         return problem != null
@@ -68,7 +73,7 @@ final class YamlSyntax {
                 && e.getProblemMark().map(Mark::getColumn).orElse(0) > 0;
     }
 
-    /** Whether there is nothing but the ends of lines between the two. */
+    /** Returns whether only line breaks lie between the scalar and the error. */
     private static boolean reaches(ScalarEvent scalar, MarkedYamlEngineException e) {
         Optional<Mark> end = scalar.getEndMark();
         Optional<Mark> problem = e.getProblemMark();
@@ -84,7 +89,7 @@ final class YamlSyntax {
         @Nullable String said = e.getProblem();
         String problem = said == null ? "" : said;
         if (problem.startsWith("found character '\\t") && before instanceof ScalarEvent scalar && reaches(scalar, e)) {
-            // it could have gone on in this line
+            // The scalar could have continued on this line.
             switch (scalar.getScalarStyle()) {
                 case PLAIN -> {
                     return "found a tab character that violates indentation";

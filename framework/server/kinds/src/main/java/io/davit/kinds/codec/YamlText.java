@@ -3,8 +3,8 @@ package io.davit.kinds.codec;
 import java.nio.charset.StandardCharsets;
 
 /**
- * The bytes of a YAML body as text, without the characters that YAML does not allow: UTF-8, or UTF-16 where a byte-order mark says so, as
- * editors and shells on Windows write it.
+ * Decodes the bytes of a YAML body and rejects characters that YAML forbids. The encoding is UTF-8, or UTF-16 with a
+ * byte order mark, as Windows editors and shells write it.
  */
 final class YamlText {
 
@@ -12,7 +12,9 @@ final class YamlText {
 
     private YamlText() {}
 
-    /** @throws YamlBody.Unreadable in the words of libyaml's reader */
+    /**
+     * @throws YamlBody.Unreadable with the message of libyaml's reader
+     */
     static String of(byte[] bytes) throws YamlBody.Unreadable {
         int first = bytes.length < 2 ? 0 : (bytes[0] & 0xff) << 8 | (bytes[1] & 0xff);
         String text = first == 0xFEFF || first == 0xFFFE ? utf16(bytes, first == 0xFEFF) : utf8(bytes);
@@ -77,7 +79,7 @@ final class YamlText {
         return new String(bytes, StandardCharsets.UTF_8);
     }
 
-    /** The length of a sequence by its first byte; 0 where none begins so. */
+    /** Returns the length of the UTF-8 sequence with this lead byte, or 0 if the byte is invalid. */
     private static int width(int lead) {
         if (lead < 0x80) {
             return 1;

@@ -12,17 +12,17 @@ import tools.jackson.databind.node.NullNode;
 import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.databind.node.StringNode;
 
-/** The empty values of Go types, and what JSON shows of them. */
+/** The JSON forms of Go's zero values. */
 public final class Zero {
 
     private Zero() {}
 
-    /** How a field with the empty value is written; null when it is left out. */
+    /** Returns the JSON of a field with the zero value, or null if the field is omitted. */
     public static @Nullable JsonNode ofField(Field field) {
         return field.isAlwaysWritten() ? ofType(field.type()) : null;
     }
 
-    /** How the empty value of a type is written. */
+    /** Returns the JSON of a type's zero value. */
     static JsonNode ofType(GoType type) {
         return switch (type) {
             case GoType.Basic basic ->
@@ -44,12 +44,15 @@ public final class Zero {
         };
     }
 
-    /** The same for an element of a list or a map, where bytes and pointers have come back from storage. */
+    /**
+     * Returns the JSON of a zero-valued list or map element, after bytes and pointers have made a round trip through
+     * storage.
+     */
     public static JsonNode ofElement(GoType type) {
         return type instanceof GoType.Bytes ? StringNode.valueOf("") : ofType(type);
     }
 
-    /** What a pointer to an empty value shows. */
+    /** Returns the JSON of a pointer to a zero value. */
     public static JsonNode pointedTo(GoType type) {
         return switch (type) {
             case GoType.ListOf _ -> Json.array();

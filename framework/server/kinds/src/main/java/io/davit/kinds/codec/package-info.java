@@ -1,4 +1,7 @@
-/** Reads and completes built-in objects the way Go's structs do: what is refused, what is dropped, what is written though empty. */
+/**
+ * Decodes and normalizes built-in objects with the semantics of their Go structs: which values are rejected, omitted,
+ * or serialized even if empty.
+ */
 @NullMarked
 package io.davit.kinds.codec;
 

@@ -19,13 +19,13 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Collects the definitions that a document refers to, each with all that it refers to in turn. */
+/** Collects the built-in definitions that an OpenAPI document references, transitively. */
 final class BuiltInDefinitions {
 
     static final String META = "io.k8s.apimachinery.pkg.apis.meta.v1.";
     static final String PATCH = META + "Patch";
 
-    /** Kinds that are registered in every group and version, and say so. */
+    /** The kinds that are registered in every group and version, and list them all. */
     private static final Set<String> EVERYWHERE = Set.of(META + "DeleteOptions", META + "WatchEvent");
 
     private final Dialect dialect;
@@ -34,13 +34,15 @@ final class BuiltInDefinitions {
     private final Map<String, ObjectNode> written = new TreeMap<>();
     private final Deque<String> wanted = new ArrayDeque<>();
 
-    /** {@code groupVersions}: those the document is about. */
+    /**
+     * @param groupVersions the group versions that the document covers
+     */
     BuiltInDefinitions(Dialect dialect, List<GroupVersion> groupVersions) {
         this.dialect = dialect;
         this.groupVersions = groupVersions;
     }
 
-    /** The text for {@code $ref}; the definition will be among {@link #all}. */
+    /** Returns the {@code $ref} value of a definition, and adds the definition to {@link #all}. */
     String reference(String definition) {
         if (!written.containsKey(definition) && !wanted.contains(definition)) {
             wanted.add(definition);
@@ -48,7 +50,7 @@ final class BuiltInDefinitions {
         return dialect.reference(definition);
     }
 
-    /** Everything referred to until now, by name. */
+    /** Returns all definitions referenced so far, by name. */
     ObjectNode all() {
         while (!wanted.isEmpty()) {
             String name = wanted.remove();
@@ -143,7 +145,7 @@ final class BuiltInDefinitions {
         }
     }
 
-    /** Adds what the type says. Non-pointer objects have an empty default in v3. */
+    /** Adds the keywords that follow from the Go type. In v3, non-pointer structs default to an empty object. */
     private void shape(GoType type, JsonNode facts, ObjectNode schema, boolean property) {
         switch (type) {
             case GoType.Pointer pointer -> {
@@ -168,7 +170,10 @@ final class BuiltInDefinitions {
         }
     }
 
-    /** Beside a reference nothing else counts in v3, so it goes into an {@code allOf} of one where there is something else. */
+    /**
+     * Adds a reference. OpenAPI v3 ignores the siblings of {@code $ref}, so it is wrapped in {@code allOf} if it has
+     * any.
+     */
     private void refer(String definition, ObjectNode schema, boolean besideOthers) {
         String reference = reference(definition);
         if (dialect == Dialect.V3 && besideOthers) {

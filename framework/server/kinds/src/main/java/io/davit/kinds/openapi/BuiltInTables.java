@@ -6,7 +6,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.security.MessageDigest;
 
-/** Stands for everything that documents say of the types of built-in kinds: it changes when the tables do. */
+/** A hash of the built-in type tables, which changes whenever their OpenAPI definitions may change. */
 final class BuiltInTables {
 
     private BuiltInTables() {}

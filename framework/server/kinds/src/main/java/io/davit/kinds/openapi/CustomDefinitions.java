@@ -10,7 +10,10 @@ import java.util.Collections;
 import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The definitions of a custom resource: the schema of its CustomResourceDefinition with what every object has, and its list's. */
+/**
+ * Builds the OpenAPI definitions of a custom resource and its list, from the CRD's schema and the standard object
+ * fields.
+ */
 final class CustomDefinitions {
 
     private final Dialect dialect;
@@ -21,7 +24,10 @@ final class CustomDefinitions {
         this.builtIn = builtIn;
     }
 
-    /** {@code com.example.stable.v1.CronTab} for the group {@code stable.example.com}. */
+    /**
+     * Returns the definition name, such as {@code com.example.stable.v1.CronTab} for the group {@code
+     * stable.example.com}.
+     */
     static String name(GroupVersionKind kind) {
         List<String> group = new ArrayList<>(List.of(kind.group().split("\\.")));
         Collections.reverse(group);

@@ -1,6 +1,6 @@
 package io.davit.kinds.openapi;
 
-/** Which OpenAPI a schema is written for. */
+/** The OpenAPI version for which a schema is written. */
 enum Dialect {
     V2("#/definitions/"),
     V3("#/components/schemas/");
@@ -11,7 +11,7 @@ enum Dialect {
         this.references = references;
     }
 
-    /** What {@code $ref} says for a definition. */
+    /** Returns the {@code $ref} value of a definition. */
     String reference(String definition) {
         return references + definition;
     }

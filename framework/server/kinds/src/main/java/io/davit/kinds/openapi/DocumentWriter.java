@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Puts a document together: paths, and every definition they refer to. */
+/** Assembles an OpenAPI document from paths and the definitions that they reference. */
 final class DocumentWriter {
 
     private static final String META = BuiltInDefinitions.META;
@@ -39,7 +39,7 @@ final class DocumentWriter {
                 : builtIn.reference(definition);
     }
 
-    /** {@code /apis/apps/v1/}: what is in a group version. */
+    /** Adds the discovery path of a group version, such as {@code /apis/apps/v1/}. */
     void groupVersion(GroupVersion groupVersion) {
         String id = "get" + OperationNames.groupVersion(groupVersion) + "APIResources";
         String tag = OperationNames.tag(groupVersion);
@@ -149,7 +149,7 @@ final class DocumentWriter {
         return document;
     }
 
-    /** One of custom resources: it names itself differently and has no security. */
+    /** Builds a document for custom resources, which has a different title and no security definitions. */
     ObjectNode customDocument() {
         ObjectNode document = document();
         document.putObject("info").put("title", "Kubernetes CRD Swagger").put("version", "v0.1.0");
@@ -157,7 +157,7 @@ final class DocumentWriter {
         return document;
     }
 
-    /** The groups of some definitions, in their order. */
+    /** Returns the API groups of the resources, in order. */
     static Set<String> groups(List<ResourceDefinition> definitions) {
         Set<String> groups = new LinkedHashSet<>();
         definitions.forEach(definition -> groups.add(definition.groupVersion().group()));

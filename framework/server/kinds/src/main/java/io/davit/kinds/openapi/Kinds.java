@@ -4,7 +4,7 @@ import io.davit.model.GroupVersionKind;
 import io.davit.model.json.Json;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Kinds as {@code x-kubernetes-group-version-kind} writes them. */
+/** Formats kinds for the {@code x-kubernetes-group-version-kind} extension. */
 final class Kinds {
 
     private Kinds() {}

@@ -9,15 +9,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** How OpenAPI documents are laid out in protobuf, as the {@code .messages} files beside this class say. */
+/** The protobuf layout of OpenAPI documents, read from the {@code .messages} resources in this package. */
 final class MessageLayout {
 
     /**
      * A field of a message.
      *
-     * @param key the JSON key; {@code *}, {@code x-*}, {@code list} and {@code choice} have meanings of their own
-     * @param test what must hold for a choice; else empty
-     * @param type a message's name or a scalar
+     * @param key the JSON key; {@code *}, {@code x-*}, {@code list} and {@code choice} have special meanings
+     * @param test the condition that selects a choice; otherwise empty
+     * @param type a message name or a scalar type
      */
     record Slot(String key, String test, String type, boolean repeated, int number) {}
 

@@ -18,14 +18,18 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The OpenAPI documents of a set of resources: v2 in one, v3 in one per group and version. A document is made when it is first asked
- * for and kept; {@link #with} keeps those that a change does not touch.
+ * The OpenAPI documents for a set of resources: one for v2, and one per group version for v3. Documents are built
+ * lazily and cached; {@link #with} reuses those that a change does not affect.
  *
- * @see <a href="https://kubernetes.io/docs/concepts/overview/kubernetes-api/#openapi-interface-definition">OpenAPI interface definition</a>
+ * @see <a href="https://kubernetes.io/docs/concepts/overview/kubernetes-api/#openapi-interface-definition">OpenAPI
+ *     interface definition</a>
  */
 public final class OpenApi {
 
-    /** To be raised when the same definitions come to be written differently: clients keep what they got under a hash for a year. */
+    /**
+     * Increment this whenever the output for the same resources changes, because clients cache documents by hash for a
+     * year.
+     */
     private static final String FORM = "2";
 
     private final List<ResourceDefinition> served;
@@ -41,12 +45,12 @@ public final class OpenApi {
         return new OpenApi(List.copyOf(served), parts(served, Map.of()));
     }
 
-    /** The documents after a change of what is served. */
+    /** Returns the documents for a changed set of resources. */
     public OpenApi with(List<ResourceDefinition> nowServed) {
         return new OpenApi(List.copyOf(nowServed), parts(nowServed, parts));
     }
 
-    /** {@code /openapi/v3}: where the documents are. Texts in {@code hash} change when a document does. */
+    /** Returns the {@code /openapi/v3} index. Each URL has a {@code hash} parameter that changes with its document. */
     public byte[] v3Root() {
         ObjectNode root = Json.object();
         ObjectNode paths = root.putObject("paths");
@@ -55,19 +59,22 @@ public final class OpenApi {
         return Json.bytes(root);
     }
 
-    /** A document of v3: {@code api/v1}, {@code apis/apps/v1}, {@code apis/apps}, {@code api}, {@code apis}, {@code version}; null when there is none. */
+    /**
+     * Returns the v3 document for a path such as {@code api/v1}, {@code apis/apps/v1}, {@code apis/apps}, {@code api},
+     * {@code apis} or {@code version}, or null if there is none.
+     */
     public @Nullable OpenApiDocument v3(String path) {
         Part part = parts.get(path);
         return part == null ? null : part.document();
     }
 
-    /** The hash that {@link #v3Root} gives for a document, without making the document; null when there is none. */
+    /** Returns a document's hash in {@link #v3Root} without building the document, or null if there is none. */
     public @Nullable String v3Hash(String path) {
         Part part = parts.get(path);
         return part == null ? null : part.hash();
     }
 
-    /** {@code /openapi/v2}. */
+    /** Returns the {@code /openapi/v2} document. */
     public OpenApiDocument v2() {
         OpenApiDocument known = v2;
         if (known == null) {
@@ -107,7 +114,7 @@ public final class OpenApi {
         return parts;
     }
 
-    /** Those whose groups and versions stand in documents, too: of a custom resource only itself does. */
+    /** Returns the built-in resources. Unlike custom resources, they also get paths for their groups and versions. */
     private static List<ResourceDefinition> builtIn(List<ResourceDefinition> definitions) {
         return definitions.stream().filter(definition -> !definition.custom()).toList();
     }
@@ -127,7 +134,7 @@ public final class OpenApi {
         return HexFormat.of().withUpperCase().formatHex(digest.digest());
     }
 
-    /** Everything of a definition that shows in a document. */
+    /** Returns all properties of a resource that affect its document, for hashing. */
     private static String facts(ResourceDefinition definition) {
         String names = String.join(
                 "|",
@@ -160,7 +167,7 @@ public final class OpenApi {
         }
     }
 
-    /** A document of v3 that may not have been made yet. */
+    /** A lazily built v3 document. */
     private static final class Part {
 
         private final String path;

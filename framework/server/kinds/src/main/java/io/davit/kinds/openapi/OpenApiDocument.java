@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** A document, ready to be sent. Immutable; the bytes it gives are not to be changed. */
+/** A serialized, immutable OpenAPI document. Callers must not modify the returned bytes. */
 public final class OpenApiDocument {
 
     private final Dialect dialect;
@@ -28,8 +28,8 @@ public final class OpenApiDocument {
     }
 
     /**
-     * The same in protobuf: {@code application/com.github.proto-openapi.spec.v2.v1.0+protobuf}, for v3 {@code …spec.v3…}. Made when
-     * first asked for.
+     * Returns the lazily built protobuf encoding: {@code application/com.github.proto-openapi.spec.v2.v1.0+protobuf},
+     * or {@code …spec.v3…} for v3.
      */
     public byte[] protobuf() {
         byte[] known = protobuf;
@@ -41,9 +41,9 @@ public final class OpenApiDocument {
     }
 
     /**
-     * The same with what other servers serve.
+     * Returns this document merged with those of aggregated API servers.
      *
-     * @param others their documents; what this one has stays as it is
+     * @param others their documents; on a conflict, this document wins
      */
     public OpenApiDocument with(List<JsonNode> others) {
         ObjectNode all = (ObjectNode) Json.parse(json);
@@ -62,7 +62,7 @@ public final class OpenApiDocument {
                 dialect, Json.bytes(all), HexFormat.of().withUpperCase().formatHex(digest.digest()));
     }
 
-    /** Changes when the document does: for {@code ETag} and the {@code hash} of its address. */
+    /** Returns the content hash, for the {@code ETag} header and the {@code hash} URL parameter. */
     public String hash() {
         return hash;
     }

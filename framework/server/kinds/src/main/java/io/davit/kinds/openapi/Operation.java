@@ -5,16 +5,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one method does at one path, before it is written for v2 or v3.
+ * An OpenAPI operation, independent of the OpenAPI version.
  *
- * @param method in lower case
- * @param action {@code x-kubernetes-action}; empty for discovery
- * @param kind what it is about; null for discovery
- * @param parameters of query and path
- * @param body null when it takes none
- * @param answers what it may answer with
- * @param consumes media types of the body
- * @param produces media types of the answers
+ * @param method the lowercase HTTP method
+ * @param action the {@code x-kubernetes-action}; empty for discovery
+ * @param kind the kind that it operates on; null for discovery
+ * @param parameters the query and path parameters
+ * @param body the request body; null if there is none
+ * @param answers the possible responses
+ * @param consumes the media types of the request body
+ * @param produces the media types of the responses
  */
 record Operation(
         String method,
@@ -28,7 +28,7 @@ record Operation(
         List<String> consumes,
         List<String> produces) {
 
-    /** {@code in}: {@code query} or {@code path}. */
+    /** A parameter. {@code in} is {@code query} or {@code path}. */
     record Parameter(String name, String in, String type, String description) {
 
         static Parameter query(String name, String type, String description) {
@@ -42,6 +42,6 @@ record Operation(
 
     record Body(String definition, boolean required) {}
 
-    /** {@code definition}: what it carries; empty for nothing, {@code string} for a text. */
+    /** A response. {@code definition} is its schema: empty for no content, or {@code string} for plain text. */
     record Answer(String code, String description, String definition) {}
 }

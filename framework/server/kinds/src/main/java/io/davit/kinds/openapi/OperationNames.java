@@ -2,12 +2,12 @@ package io.davit.kinds.openapi;
 
 import io.davit.model.GroupVersion;
 
-/** The names that operations and tags get from a group and version. */
+/** Derives operation IDs and tags from a group version. */
 final class OperationNames {
 
     private OperationNames() {}
 
-    /** {@code CoreV1}, {@code RbacAuthorizationV1}, {@code StableExampleComV1}. */
+    /** Returns a name such as {@code CoreV1}, {@code RbacAuthorizationV1} or {@code StableExampleComV1}. */
     static String groupVersion(GroupVersion groupVersion) {
         return group(groupVersion.group()) + capitalized(groupVersion.version());
     }
@@ -20,7 +20,7 @@ final class OperationNames {
         return name.toString();
     }
 
-    /** {@code core_v1}, {@code rbacAuthorization_v1}. */
+    /** Returns a tag such as {@code core_v1} or {@code rbacAuthorization_v1}. */
     static String tag(GroupVersion groupVersion) {
         return groupTag(groupVersion.group()) + "_" + groupVersion.version();
     }
@@ -38,7 +38,7 @@ final class OperationNames {
         return group.endsWith(suffix) ? group.substring(0, group.length() - suffix.length()) : group;
     }
 
-    /** {@code a Pod}, {@code an Event}, {@code Endpoints}. */
+    /** Adds the indefinite article, as in {@code a Pod} and {@code an Event}. {@code Endpoints} has none. */
     static String withArticle(String kind) {
         if (kind.endsWith("s") && !kind.endsWith("ss")) {
             return kind;

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** The query parameters of operations, read from the types of their options, such as {@code ListOptions}. */
+/** Derives the query parameters of operations from their options types, such as {@code ListOptions}. */
 final class OperationParameters {
 
     static final Parameter PRETTY = Parameter.query("pretty", "string", Texts.PRETTY);
@@ -47,7 +47,7 @@ final class OperationParameters {
 
     private OperationParameters() {}
 
-    /** The fields of an options kind that a query can carry. */
+    /** Returns the fields of an options kind that can be query parameters. */
     static List<Parameter> queryOf(GroupVersionKind options) {
         StructType type = TypeTable.get().kind(options);
         if (type == null) {
@@ -56,7 +56,7 @@ final class OperationParameters {
         return queryOf(type, field -> !field.equals("kind") && !field.equals("apiVersion"));
     }
 
-    /** Some fields of the options that every kind takes. */
+    /** Returns the named fields of a common options kind as parameters. */
     private static List<Parameter> options(String kind, String... fields) {
         return queryOf(TypeTable.get().meta(kind), List.of(fields)::contains);
     }

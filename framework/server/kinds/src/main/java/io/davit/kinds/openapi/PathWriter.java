@@ -12,14 +12,19 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Writes the operations of one path in a dialect. Parameters that all of them share stand at the path. */
+/**
+ * Writes the operations of one path for an OpenAPI version. Parameters that they all share are written at the path
+ * level.
+ */
 final class PathWriter {
 
     private final Dialect dialect;
     private final UnaryOperator<String> reference;
     private final SharedParameters sharedParameters = new SharedParameters();
 
-    /** {@code reference}: from a definition's name to its {@code $ref}. */
+    /**
+     * @param reference maps a definition name to its {@code $ref}
+     */
     PathWriter(Dialect dialect, UnaryOperator<String> reference) {
         this.dialect = dialect;
         this.reference = reference;
@@ -75,7 +80,7 @@ final class PathWriter {
         return node;
     }
 
-    /** The parameters of the whole document that operations until now refer to; none in v3. */
+    /** Returns the document-level parameters that operations have referenced so far; empty in v3. */
     ObjectNode sharedParameters() {
         return sharedParameters.all();
     }

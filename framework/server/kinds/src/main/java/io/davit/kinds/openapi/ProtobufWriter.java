@@ -11,8 +11,8 @@ import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Writes an OpenAPI document as the protobuf messages that Kubernetes clients read, from its end to its beginning. Keywords without a
- * place in those messages are left out.
+ * Encodes an OpenAPI document as the protobuf messages that Kubernetes clients read, writing back to front. Keywords
+ * without a protobuf field are omitted.
  */
 final class ProtobufWriter {
 
@@ -91,7 +91,7 @@ final class ProtobufWriter {
         }
     }
 
-    /** Members that are not named in the layout: a message of name and value for each. */
+    /** Writes each member that the layout does not list as a name-value message. */
     private void others(Slot slot, JsonNode value, Set<String> named, boolean extensions) {
         List<Map.Entry<String, JsonNode>> members = new ArrayList<>(value.properties());
         for (int i = members.size() - 1; i >= 0; i--) {
@@ -123,7 +123,7 @@ final class ProtobufWriter {
             }
             case "any" -> {
                 int before = out.size();
-                // JSON is YAML, too
+                // The field holds YAML, of which JSON is a subset.
                 text(2, Json.text(value) + "\n");
                 out.enclose(number, before);
             }
@@ -137,7 +137,7 @@ final class ProtobufWriter {
         }
     }
 
-    /** An object as a default has no place in v3's messages. */
+    /** The v3 messages cannot represent an object as a default value. */
     private boolean fits(String type, JsonNode value) {
         List<Slot> slots = layout.message(type);
         return !slots.getFirst().key().equals("choice") || slots.stream().anyMatch(slot -> holds(slot.test(), value));

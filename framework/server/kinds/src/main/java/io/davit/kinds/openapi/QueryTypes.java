@@ -3,12 +3,15 @@ package io.davit.kinds.openapi;
 import io.davit.kinds.type.GoType;
 import java.util.Optional;
 
-/** The types of query parameters. */
+/** Maps Go types to the types of query parameters. */
 final class QueryTypes {
 
     private QueryTypes() {}
 
-    /** Lists are given by repeating the parameter, so an element's type stands for them; empty for what a query is not told to carry. */
+    /**
+     * Returns the parameter type, or empty if the type is not documented as a query parameter. A list has its element's
+     * type, because it is sent by repeating the parameter.
+     */
     static Optional<String> of(GoType type) {
         return switch (type) {
             case GoType.Basic basic ->

@@ -26,7 +26,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
-/** The paths of one resource with their operations, as its verbs and subresources tell. */
+/** Derives the paths and operations of a resource from its verbs and subresources. */
 final class ResourceOperations {
 
     private static final String STATUS = BuiltInDefinitions.META + "Status";
@@ -56,7 +56,7 @@ final class ResourceOperations {
         }
     }
 
-    /** By path. */
+    /** Returns the operations by path. */
     static Map<String, List<Operation>> of(ResourceDefinition definition) {
         ResourceOperations operations = new ResourceOperations(definition);
         operations.collect();
@@ -105,7 +105,7 @@ final class ResourceOperations {
         }
         if (definition.allows("deletecollection")) {
             String name = "delete" + names() + "Collection" + (definition.namespaced() ? "Namespaced" : "") + kind();
-            // Those of a custom resource are told to take what a list takes.
+            // For custom resources, Kubernetes documents the list parameters here.
             List<Parameter> parameters = with(definition.custom() ? LIST : DELETE_SOME, where);
             add(path, delete(name, "deletecollection", parameters, List.of(answer("200", "OK", STATUS))));
         }
@@ -138,7 +138,7 @@ final class ResourceOperations {
         }
         boolean own = kind.equals(definition.kind());
         String content = own ? object : builtIn(kind);
-        // The operations of a custom resource all name its own kind, whatever they take and answer.
+        // All operations of a custom resource name its own kind, regardless of their request and response kinds.
         GroupVersionKind named = definition.custom() ? definition.kind() : kind;
         List<Parameter> all = with(where, named(named));
         if (subresource.verbs().contains("get")) {
@@ -177,7 +177,7 @@ final class ResourceOperations {
                 produces);
     }
 
-    /** Streams: the options of the kind are query parameters, and every method may be used. */
+    /** Adds a connect subresource, which accepts every HTTP method and takes its options as query parameters. */
     private void connect(String path, List<Parameter> where, Subresource subresource) {
         GroupVersionKind kind = subresource.kind();
         Set<String> verbs = subresource.verbs();
@@ -279,7 +279,9 @@ final class ResourceOperations {
                 streams ? streaming() : plain());
     }
 
-    /** {@code subresource}: its name; empty for the object itself. */
+    /**
+     * @param subresource the subresource name; empty for the main resource
+     */
     private Operation create(
             String name, String subresource, GroupVersionKind kind, String content, List<Parameter> parameters) {
         List<Answer> answers =
@@ -375,7 +377,7 @@ final class ResourceOperations {
                         "application/vnd.kubernetes.protobuf;stream=watch");
     }
 
-    /** What a body is told to be; only paths of custom resources tell. */
+    /** Returns the media types of request bodies, which are listed only for custom resources. */
     private List<String> consumed() {
         return definition.custom() ? JSON_OR_YAML : ANY;
     }

@@ -12,8 +12,8 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What many operations of a v2 document take, told once: parameters that are not about one kind stand in the document's
- * {@code parameters} under their name and a hash, and operations refer to them.
+ * Deduplicates the parameters of a v2 document. Those that are not specific to a kind are stored in the document's
+ * {@code parameters} by name and hash, and operations reference them.
  */
 final class SharedParameters {
 
@@ -21,7 +21,7 @@ final class SharedParameters {
 
     private final Map<String, ObjectNode> shared = new TreeMap<>();
 
-    /** The same parameters, with references in place of those that are shared. */
+    /** Returns the parameters with the shared ones replaced by references. */
     ArrayNode share(JsonNode parameters) {
         ArrayNode written = Json.array();
         for (JsonNode parameter : parameters) {
@@ -36,14 +36,17 @@ final class SharedParameters {
         return written;
     }
 
-    /** Every shared parameter by its name in the document. */
+    /** Returns all shared parameters by their name in the document. */
     ObjectNode all() {
         ObjectNode all = Json.object();
         shared.forEach(all::set);
         return all;
     }
 
-    /** Older clients look for {@code dryRun} and {@code fieldValidation} at the operation, so these stay there. */
+    /**
+     * Returns whether a parameter is shared. {@code dryRun} and {@code fieldValidation} stay inline, where older
+     * clients look for them.
+     */
     private static boolean isShared(ObjectNode parameter) {
         return switch (parameter.path("name").asString()) {
             case "name" -> false;
@@ -53,7 +56,7 @@ final class SharedParameters {
         };
     }
 
-    /** FNV-1 of 64 bits, cut to six bytes. */
+    /** Returns the 64-bit FNV-1 hash, truncated to six bytes. */
     private static String hash(String text) {
         long hash = 0xcbf29ce484222325L;
         for (byte each : text.getBytes(StandardCharsets.UTF_8)) {

@@ -2,7 +2,7 @@ package io.davit.kinds.openapi;
 
 import io.davit.kinds.type.GoType;
 
-/** Descriptions that the published models don't carry. */
+/** OpenAPI descriptions that the published client models lack. */
 final class Texts {
 
     static final String CONVENTIONS =

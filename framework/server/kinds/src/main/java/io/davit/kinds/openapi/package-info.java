@@ -1,4 +1,4 @@
-/** The OpenAPI documents of everything that is served, built-in and custom resources alike. */
+/** Generates the OpenAPI documents for built-in and custom resources. */
 @NullMarked
 package io.davit.kinds.openapi;
 

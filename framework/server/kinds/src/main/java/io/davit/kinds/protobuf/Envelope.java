@@ -7,7 +7,7 @@ import io.davit.model.json.Json;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What stands around every object: the prefix {@code k8s\0}, then a message that names the kind and holds the object's bytes.
+ * Kubernetes' protobuf envelope: the prefix {@code k8s\0}, followed by a message with the object's kind and bytes.
  *
  * @see <a href="https://kubernetes.io/docs/reference/using-api/api-concepts/#protobuf-encoding">Protobuf encoding</a>
  */
@@ -15,7 +15,7 @@ record Envelope(String apiVersion, String kindName, byte[] raw) {
 
     private static final byte[] PREFIX = {'k', '8', 's', 0};
 
-    /** The size of what {@link #open} writes. */
+    /** The number of bytes that {@link #open} writes. */
     private static final int BEHIND = 4;
 
     static boolean has(byte[] bytes) {
@@ -66,7 +66,7 @@ record Envelope(String apiVersion, String kindName, byte[] raw) {
         }
     }
 
-    /** The object inside, with the kind and version that the envelope names. */
+    /** Decodes the wrapped object, and adds the envelope's kind and version to it. */
     ObjectNode object(MessageReader reader, StructType type) throws MalformedException {
         ObjectNode object = Json.object();
         if (!kindName.isEmpty()) {
@@ -79,19 +79,25 @@ record Envelope(String apiVersion, String kindName, byte[] raw) {
         return object;
     }
 
-    /** What stands behind the message, and so is written first: no content encoding, no content type. */
+    /**
+     * Writes the trailing fields, an empty content encoding and content type. They come first because output is written
+     * back to front.
+     */
     static void open(WireWriter out) {
         out.enclose(4, out.size());
         out.enclose(3, out.size());
     }
 
-    /** Puts the prefix and the names before the message that was written since {@link #open}. */
+    /** Prepends the prefix, version and kind to the message written since {@link #open}. */
     static void close(WireWriter out, String apiVersion, String kind) {
         out.enclose(2, BEHIND);
         names(out, apiVersion, kind);
     }
 
-    /** Puts the prefix, the names and the length before the beginning of a message, of which {@code more} bytes are written elsewhere. */
+    /**
+     * Prepends the prefix, version, kind and length to the start of a message whose remaining {@code more} bytes are
+     * written separately.
+     */
     static void begin(WireWriter out, String apiVersion, String kind, long more) {
         out.varint(out.size() + more);
         out.tag(2, WireReader.BYTES);

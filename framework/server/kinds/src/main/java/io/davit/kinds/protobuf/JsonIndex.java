@@ -9,10 +9,11 @@ import java.util.Arrays;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Where the values of a JSON text are, so that they can be copied without building a tree. The text must be valid, as all is that this server has
- * written.
+ * An index of the values in a JSON document, so that they can be copied without building a tree. The JSON must be
+ * valid, which holds for everything that this server writes.
  *
- * <p>Values are numbered in the order in which they begin; the whole text is {@link #ROOT}. A member of an object is two values: its name, then its value.
+ * <p>Values are numbered in document order, starting with {@link #ROOT}. An object member counts as two values: its
+ * name, then its value.
  */
 final class JsonIndex {
 
@@ -33,14 +34,14 @@ final class JsonIndex {
     private byte[] json = new byte[0];
     private int count;
 
-    /** Room for a string without its escapes. */
+    /** A reusable buffer for unescaping strings. */
     private byte[] plain = new byte[0];
 
-    /** Forgets the text before. */
+    /** Indexes a document, replacing the previous one. */
     void read(byte[] text) {
         json = text;
         count = 0;
-        int open = ABSENT; // while a container is open, its place in nexts holds the container around it
+        int open = ABSENT; // While a container is open, its entry in nexts holds the enclosing container.
         for (int at = 0; at < text.length; ) {
             switch (text[at]) {
                 case '{', '[' -> {
@@ -70,7 +71,7 @@ final class JsonIndex {
         return end(value, at + 1);
     }
 
-    /** The position of the next quote or backslash. Eight bytes are compared at a time. */
+    /** Returns the position of the next quote or backslash, comparing eight bytes at a time. */
     private int quoteOrEscape(int from) {
         int at = from;
         for (; at + Long.BYTES <= json.length; at += Long.BYTES) {
@@ -86,7 +87,7 @@ final class JsonIndex {
         return at;
     }
 
-    /** The lowest bit of the result is in the lowest byte that is zero; 0 if none is. */
+    /** Returns a mask whose lowest set bit is in the lowest zero byte, or 0 if no byte is zero. */
     private static long firstZero(long bytes) {
         return (bytes - EACH_BYTE) & ~bytes & (EACH_BYTE << 7);
     }
@@ -137,7 +138,7 @@ final class JsonIndex {
         return json[starts[value]] == 'n';
     }
 
-    /** The value of a member whose name is ASCII; {@link #ABSENT} where there is none. */
+    /** Returns the value of a member with an ASCII name, or {@link #ABSENT}. */
     int member(int object, String name) {
         if (isObject(object)) {
             for (int key = object + 1; key < nexts[object]; key = nexts[key + 1]) {
@@ -162,7 +163,7 @@ final class JsonIndex {
         return true;
     }
 
-    /** The elements of an array; of an object, names and values in turns. */
+    /** Returns the elements of an array, or the alternating names and values of an object. */
     int[] children(int container) {
         int size = 0;
         for (int child = container + 1; child < nexts[container]; child = nexts[child]) {
@@ -175,7 +176,7 @@ final class JsonIndex {
         return children;
     }
 
-    /** A string's content, or a number or truth value as it is written. Empty for null. */
+    /** Returns the content of a string, the literal of a number or boolean, or an empty string for null. */
     String text(int value) {
         if (escaped[value]) {
             return parse(value).stringValue();
@@ -185,7 +186,7 @@ final class JsonIndex {
         return new String(json, starts[value] + quote, length, StandardCharsets.UTF_8);
     }
 
-    /** Zero for what is no number. */
+    /** Returns the integer value, or 0 if the value is not a number. */
     long asLong(int value) {
         try {
             return Long.parseLong(text(value));
@@ -209,7 +210,10 @@ final class JsonIndex {
         }
     }
 
-    /** For the usual escapes, as in the lines of a file. False, and nothing written, where the string has one with a code. */
+    /**
+     * Writes a string that has only simple escapes, such as line breaks. Returns false without writing if it has a
+     * Unicode escape.
+     */
     private boolean writeUnescaped(int string, WireWriter out) {
         int from = starts[string] + 1;
         if (plain.length < ends[string] - from) {
@@ -233,7 +237,7 @@ final class JsonIndex {
         }
     }
 
-    /** Writes a value as the JSON that it is. */
+    /** Writes a value as raw JSON. */
     void writeJson(int value, WireWriter out) {
         out.raw(json, starts[value], ends[value]);
     }

@@ -1,6 +1,6 @@
 package io.davit.kinds.protobuf;
 
-/** Bytes that are no protobuf message of the type they are read as. */
+/** Thrown if bytes are not a valid protobuf message of the expected type. */
 final class MalformedException extends Exception {
 
     private static final long serialVersionUID = 1L;

@@ -20,7 +20,10 @@ import tools.jackson.databind.node.LongNode;
 import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.databind.node.StringNode;
 
-/** Reads protobuf messages into the trees that Go would write as JSON. Depth and the number of values are bounded. */
+/**
+ * Decodes protobuf messages into the trees that Go would serialize as JSON. The depth and the number of values are
+ * limited.
+ */
 final class MessageReader {
 
     private static final int MAX_DEPTH = 200;
@@ -40,7 +43,7 @@ final class MessageReader {
         return written(type.fields(), slots);
     }
 
-    /** The fields of an inlined struct are a message of their own, but stand among their owner's in JSON. */
+    /** An inlined struct is a nested message in protobuf, but its fields belong to the parent in JSON. */
     private void readInto(@Nullable JsonNode[] slots, int offset, StructType type, WireReader in)
             throws MalformedException {
         while (!in.done()) {
@@ -77,7 +80,10 @@ final class MessageReader {
         return object;
     }
 
-    /** The value, null for the empty one; {@code before} is what earlier occurrences of a repeated field gave. */
+    /**
+     * Decodes a value; returns null for the zero value. {@code before} holds the earlier occurrences of a repeated
+     * field.
+     */
     private @Nullable JsonNode value(GoType type, WireReader in, @Nullable JsonNode before) throws MalformedException {
         if (++values > MAX_VALUES) {
             throw new MalformedException("proto: message has too many values");
@@ -230,7 +236,7 @@ final class MessageReader {
         return type == 1 ? StringNode.valueOf(text) : IntNode.valueOf(number);
     }
 
-    /** JSON in bytes. An object in protobuf's own envelope is possible, too. */
+    /** Decodes a raw extension, which holds either JSON or an object in a protobuf envelope. */
     private @Nullable JsonNode raw(WireReader in) throws MalformedException {
         byte[] bytes = new byte[0];
         while (!in.done()) {

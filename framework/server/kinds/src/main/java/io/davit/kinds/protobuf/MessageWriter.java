@@ -8,8 +8,9 @@ import java.util.Base64;
 import java.util.List;
 
 /**
- * Writes the JSON of built-in objects as protobuf messages, from the last field to the first. The JSON is ours: what does not fit its
- * type is a mistake of this server, an {@link IllegalArgumentException}. Values are numbers of a {@link JsonIndex}.
+ * Encodes the JSON of built-in objects as protobuf, from the last field to the first. The JSON comes from this server,
+ * so a type mismatch is a bug and throws {@link IllegalArgumentException}. Values are identified by their number in a
+ * {@link JsonIndex}.
  */
 final class MessageWriter {
 
@@ -23,7 +24,7 @@ final class MessageWriter {
         this.out = out;
     }
 
-    /** Writes the whole text that the index has read. */
+    /** Encodes the entire indexed document. */
     void write(StructType type) {
         message(JsonIndex.ROOT, type);
     }
@@ -67,7 +68,7 @@ final class MessageWriter {
         }
     }
 
-    /** The inside of a field that has a length. */
+    /** Writes the content of a length-delimited field. */
     private void body(GoType type, int value) {
         switch (type) {
             case StructType struct -> message(value, struct);

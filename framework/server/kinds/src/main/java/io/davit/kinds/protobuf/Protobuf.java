@@ -14,7 +14,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Built-in objects, their lists, {@code Status} and options in {@code application/vnd.kubernetes.protobuf}.
+ * Encodes and decodes built-in objects, lists, {@code Status} and options as {@code
+ * application/vnd.kubernetes.protobuf}.
  *
  * @see <a href="https://kubernetes.io/docs/reference/using-api/api-concepts/#protobuf-encoding">Protobuf encoding</a>
  */
@@ -27,18 +28,21 @@ public final class Protobuf {
 
     private Protobuf() {}
 
-    /** Whether objects of a kind have a protobuf form: built-in ones have, custom ones and {@code Table} have not. */
+    /** Returns whether a kind has a protobuf encoding. Built-in kinds do; custom resources and {@code Table} do not. */
     public static boolean supports(GroupVersionKind kind) {
         StructType type = TypeTable.get().kind(kind);
         return type != null && type.declaredFields().stream().anyMatch(field -> field.number() > 0);
     }
 
-    /** An object with {@code apiVersion} and {@code kind} (a list's items need none), in its envelope. */
+    /**
+     * Encodes an object with its envelope. The object needs {@code apiVersion} and {@code kind}, but the items of a
+     * list do not.
+     */
     public static byte[] encode(JsonNode object) {
         return encode(Json.bytes(object));
     }
 
-    /** The same from JSON that this server has written. */
+    /** Encodes an object from JSON that this server has written. */
     public static byte[] encode(byte[] json) {
         WireWriter out = new WireWriter();
         write(json, out);
@@ -60,7 +64,7 @@ public final class Protobuf {
         return value == JsonIndex.ABSENT ? "" : index.text(value);
     }
 
-    /** One event of a watch, {@code json} as {@link #encode(byte[])} takes it: four bytes of length, then the event. */
+    /** Encodes a watch event with a four-byte length prefix. {@code json} is as for {@link #encode(byte[])}. */
     public static byte[] watchFrame(String type, byte[] json) {
         WireWriter out = new WireWriter();
         write(json, out);
@@ -73,12 +77,12 @@ public final class Protobuf {
         return out.toBytes();
     }
 
-    /** Whether these are the bytes of an object in its envelope. */
+    /** Returns whether the bytes start with a protobuf envelope. */
     public static boolean is(byte[] bytes) {
         return Envelope.has(bytes);
     }
 
-    /** An object as kube-apiserver keeps it in etcd, of the kind that its envelope names. One that is not built in is a bad request. */
+    /** Decodes an object as kube-apiserver stores it in etcd. A kind that is not built in is a bad request. */
     public static ObjectNode decode(byte[] stored) {
         GroupVersionKind kind;
         try {
@@ -94,7 +98,10 @@ public final class Protobuf {
         return decode(stored, codec).object();
     }
 
-    /** A request's body, refused like a JSON body of {@code codec}'s kind. Unknown fields are dropped without a word. */
+    /**
+     * Decodes a request body, with the same errors as a JSON body of {@code codec}'s kind. Unknown fields are silently
+     * dropped.
+     */
     public static Decoded decode(byte[] body, KindCodec codec) {
         if (!Envelope.has(body)) {
             throw codec.unrecognized(NO_PREFIX, body);

@@ -12,33 +12,34 @@ import java.util.stream.IntStream;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A list in its envelope, in parts that any threads may make at the same time. The envelope begins with the length of all items, so those of a long list are
- * encoded twice: to be measured, and when their part is asked for. They are never all in memory.
+ * Encodes a list in chunks, which threads may produce concurrently. The envelope starts with the total length, so the
+ * items of a long list are encoded twice: once to measure them, and once when their chunk is requested. The encoded
+ * items are never all in memory.
  */
 public final class ProtobufList {
 
-    /** The number of the field {@code items} in every list, behind {@code metadata}. */
+    /** The field number of {@code items} in every list, which follows {@code metadata}. */
     private static final int ITEMS = 2;
 
-    /** About how many bytes of JSON go into a part. */
+    /** The approximate size of a chunk, in bytes of JSON. */
     private static final int PART = 256 * 1024;
 
-    /** The items of so many parts are encoded only once. */
+    /** The number of leading chunks that are cached, and therefore encoded only once. */
     private static final int KEPT = 64;
 
     private final ObjectNode list;
     private final List<byte[]> items;
     private final StructType itemType;
 
-    /** The first item of each part, and then the number of all. */
+    /** The index of each chunk's first item, followed by the total number of items. */
     private final List<Integer> starts = new ArrayList<>();
 
     private final List<byte[]> kept;
 
     /**
-     * @param list without its items
-     * @param items their JSON, of which the fields of {@code kind} are taken
-     * @param itemLength the length of an item's JSON by its index
+     * @param list the list without its items
+     * @param items the JSON of the items, of which only the fields of {@code kind} are encoded
+     * @param itemLength returns the length of an item's JSON, given its index
      */
     public ProtobufList(ObjectNode list, GroupVersionKind kind, List<byte[]> items, IntUnaryOperator itemLength) {
         this.list = list;
@@ -58,7 +59,7 @@ public final class ProtobufList {
                 .toList();
     }
 
-    /** Whether all parts are ready. */
+    /** Returns whether all chunks are already encoded. */
     public boolean isEncoded() {
         return kept.size() == parts();
     }
@@ -67,12 +68,12 @@ public final class ProtobufList {
         return starts.size() - 1;
     }
 
-    /** Some of the items. */
+    /** Returns one encoded chunk of items. */
     public byte[] part(int number) {
         return number < kept.size() ? kept.get(number) : encode(number);
     }
 
-    /** What stands before the parts, which have so many bytes together. */
+    /** Returns the bytes that precede the chunks, given the chunks' total size. */
     public byte[] head(long itemBytes) {
         String apiVersion = list.path("apiVersion").asString("");
         String kind = list.path("kind").asString("");
@@ -85,7 +86,7 @@ public final class ProtobufList {
         return out.toBytes();
     }
 
-    /** What stands behind the parts. */
+    /** Returns the bytes that follow the chunks. */
     public byte[] tail() {
         WireWriter out = new WireWriter();
         Envelope.open(out);

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.StringNode;
 
-/** Times as protobuf has them: seconds and nanoseconds since 1970. An empty message is the empty time. */
+/** Converts protobuf timestamps, which are seconds and nanoseconds since 1970. An empty message is the zero time. */
 final class Times {
 
     private static final DateTimeFormatter SECONDS = DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss'Z'");

@@ -4,7 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * Reads protobuf's wire format from a range of bytes. Nothing is allocated before its length is known to be there.
+ * Reads the protobuf wire format from a byte range. Lengths are checked against the input before anything is allocated.
  *
  * @see <a href="https://protobuf.dev/programming-guides/encoding/">Encoding</a>
  */
@@ -33,7 +33,7 @@ final class WireReader {
         return at >= end;
     }
 
-    /** The number of the next field; its wire type is then in {@link #wireType}. */
+    /** Reads the next tag, and returns its field number. The wire type is then available from {@link #wireType}. */
     int field() throws MalformedException {
         long tag = varint();
         wireType = (int) (tag & 7);
@@ -75,7 +75,7 @@ final class WireReader {
         return value;
     }
 
-    /** A reader of the nested bytes, which are then behind this one. */
+    /** Returns a reader for a length-delimited value, and advances past it. */
     WireReader nested() throws MalformedException {
         int length = length();
         WireReader inner = new WireReader(bytes, at, at + length);
@@ -97,7 +97,7 @@ final class WireReader {
         return text;
     }
 
-    /** Passes over the value of a field that nobody knows. */
+    /** Skips the value of an unknown field. */
     void skip() throws MalformedException {
         switch (wireType) {
             case VARINT -> varint();

@@ -4,18 +4,20 @@ import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/** Writes protobuf's wire format from the end to the beginning, so that a message's length is known when it has to be written. */
+/**
+ * Writes the protobuf wire format back to front, so that a message's length is known by the time its prefix is written.
+ */
 public final class WireWriter {
 
     private byte[] bytes = new byte[1024];
     private int start = bytes.length;
 
-    /** How much has been written. */
+    /** Returns the number of bytes written. */
     public int size() {
         return bytes.length - start;
     }
 
-    /** Begins anew. */
+    /** Discards everything written so far. */
     void clear() {
         start = bytes.length;
     }
@@ -66,12 +68,12 @@ public final class WireWriter {
         }
     }
 
-    /** What stands before a value that has just been written. */
+    /** Prepends the tag to the value that was just written. */
     public void tag(int number, int wireType) {
         varint((long) number << 3 | wireType);
     }
 
-    /** Length and tag for everything written since {@code before}. */
+    /** Prepends the length and tag to everything written since {@code before}. */
     public void enclose(int number, int before) {
         varint(size() - before);
         tag(number, WireReader.BYTES);

@@ -1,4 +1,4 @@
-/** Built-in objects in Kubernetes' protobuf encoding: from bytes to trees, and from trees to bytes. */
+/** Converts built-in objects between JSON trees and Kubernetes' protobuf encoding. */
 @NullMarked
 package io.davit.kinds.protobuf;
 

@@ -9,7 +9,7 @@ import java.time.temporal.ChronoUnit;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Times as tables show them: how long ago, in at most two units. */
+/** Formats ages as kubectl does, with at most two units. */
 public final class Ages {
 
     public static final String UNKNOWN = "<unknown>";
@@ -21,12 +21,12 @@ public final class Ages {
 
     private Ages() {}
 
-    /** How long ago the object was created. */
+    /** Returns the age of the object. */
     public static String created(ObjectNode object, Instant now) {
         return since(Read.text(object, "metadata", "creationTimestamp"), now);
     }
 
-    /** The object's creation time in UTC; the year 1 for an object that was never created. */
+    /** Returns the object's creation time in UTC, or the year 1 if it has none. */
     public static String createdAt(ObjectNode object) {
         Instant at = instant(Read.text(object, "metadata", "creationTimestamp"));
         return at == null
@@ -34,13 +34,13 @@ public final class Ages {
                 : DateTimeFormatter.ISO_INSTANT.format(at.truncatedTo(ChronoUnit.SECONDS));
     }
 
-    /** How long ago a time was; {@code <unknown>} for none. */
+    /** Returns the time since a timestamp, or {@code <unknown>} if there is none. */
     public static String since(String time, Instant now) {
         Instant at = instant(time);
         return at == null ? UNKNOWN : human(Duration.between(at, now));
     }
 
-    /** An RFC 3339 time; null when there is none. */
+    /** Parses an RFC 3339 timestamp; returns null if there is none. */
     public static @Nullable Instant instant(String time) {
         if (time.isEmpty()) {
             return null;
@@ -53,8 +53,9 @@ public final class Ages {
     }
 
     /**
-     * A duration for people: seconds below two minutes, minutes with seconds below ten, and so on to years. Two seconds in the
-     * future still count as now, clocks differ; anything later is {@code <invalid>}.
+     * Formats a duration like Kubernetes' {@code HumanDuration}: seconds below two minutes, minutes and seconds below
+     * ten minutes, and so on up to years. Up to two seconds of clock skew into the future count as zero; more is {@code
+     * <invalid>}.
      */
     public static String human(Duration duration) {
         long seconds = duration.toMillis() / 1000;

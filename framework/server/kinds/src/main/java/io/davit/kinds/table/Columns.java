@@ -17,7 +17,7 @@ import tools.jackson.databind.node.LongNode;
 import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.databind.node.StringNode;
 
-/** Builds a printer column by column: each has a heading and the function that finds its cell. */
+/** Builds a {@link TablePrinter} from columns, each with a heading and a function that computes its cell. */
 public final class Columns {
 
     public static final String NAME =
@@ -37,12 +37,12 @@ public final class Columns {
         return new Columns();
     }
 
-    /** Begins with the name of the object. */
+    /** Starts a printer with the Name column. */
     public static Columns named() {
         return named(Read::name);
     }
 
-    /** Begins with the name of the object and what is worth saying right behind it. */
+    /** Starts a printer with a Name column whose value is computed, such as to append a marker. */
     public static Columns named(Function<ObjectNode, String> name) {
         return empty().name(name);
     }
@@ -55,7 +55,7 @@ public final class Columns {
         return column(name, "string", "", description, (o, now) -> StringNode.valueOf(cell.apply(o)));
     }
 
-    /** A text that depends on the time of asking, such as an age. */
+    /** Adds a column whose value depends on the current time, such as an age. */
     public Columns timed(String name, String description, BiFunction<ObjectNode, Instant, String> cell) {
         return column(name, "string", "", description, (o, now) -> StringNode.valueOf(cell.apply(o, now)));
     }
@@ -64,7 +64,7 @@ public final class Columns {
         return column(name, "integer", "", description, (o, now) -> LongNode.valueOf(cell.applyAsLong(o)));
     }
 
-    /** A number in a column that calls itself a string. */
+    /** Adds a column with numeric cells that is declared as type string. */
     public Columns number(String name, String description, ToLongFunction<ObjectNode> cell) {
         return column(name, "string", "", description, (o, now) -> LongNode.valueOf(cell.applyAsLong(o)));
     }
@@ -81,17 +81,17 @@ public final class Columns {
         return column("Created At", "date", "", CREATED, (o, now) -> StringNode.valueOf(Ages.createdAt(o)));
     }
 
-    /** The following columns are for wide output. */
+    /** Shows the following columns only in wide output. */
     public Columns wide() {
         return priority(1);
     }
 
-    /** The following columns are always printed. */
+    /** Shows the following columns in all output. */
     public Columns normal() {
         return priority(0);
     }
 
-    /** The following columns have this priority. */
+    /** Sets the priority of the following columns. */
     public Columns priority(int value) {
         priority = value;
         return this;
@@ -107,7 +107,7 @@ public final class Columns {
         return unnamed(cell);
     }
 
-    /** A cell that no column announces. */
+    /** Adds a cell without a column definition. */
     public Columns unnamed(BiFunction<ObjectNode, Instant, JsonNode> cell) {
         cells.add(cell);
         return this;
@@ -118,7 +118,7 @@ public final class Columns {
         return this;
     }
 
-    /** The order of the rows, for those that do not come as the list has them. */
+    /** Sorts the rows instead of keeping the list's order. */
     public Columns sortedBy(Comparator<ObjectNode> by) {
         order = by;
         return this;

@@ -12,10 +12,10 @@ import tools.jackson.databind.node.NullNode;
 import tools.jackson.databind.node.StringNode;
 
 /**
- * Rows of custom resources: the name, then the columns that the CustomResourceDefinition adds, each showing the first value its
- * path finds. A value of another type than its column is null.
+ * Prints custom resources: the name, followed by the CRD's additional printer columns. Each cell is the first value
+ * that its JSONPath finds, or null if that has the wrong type.
  *
- * <p>Columns from the first one on whose path can't be read are left out.
+ * <p>The first column with an invalid path and all columns after it are omitted.
  */
 final class CustomPrinter {
 

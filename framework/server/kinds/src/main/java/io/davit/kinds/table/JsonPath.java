@@ -18,7 +18,7 @@ final class JsonPath {
         this.steps = steps;
     }
 
-    /** The path; empty when it can't be understood. */
+    /** Parses a path; empty if it is invalid. */
     static Optional<JsonPath> parse(String text) {
         try {
             return Optional.of(new JsonPath(JsonPathParser.parse(text)));
@@ -27,7 +27,10 @@ final class JsonPath {
         }
     }
 
-    /** All values at the path; none where something is missing, empty when the path does not fit the object. */
+    /**
+     * Returns all values at the path, skipping missing fields. The result is empty if the path does not fit the
+     * object's structure.
+     */
     Optional<List<JsonNode>> find(JsonNode from) {
         try {
             return Optional.of(JsonPathStep.walk(steps, List.of(from)));

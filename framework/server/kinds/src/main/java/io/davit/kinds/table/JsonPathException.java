@@ -1,6 +1,6 @@
 package io.davit.kinds.table;
 
-/** A path that can't be understood, or does not fit the object. Nobody is told why: the cell is empty. */
+/** Thrown if a path is invalid or does not fit the object. The message is never shown; the cell is left empty. */
 final class JsonPathException extends Exception {
 
     private static final long serialVersionUID = 1;

@@ -19,8 +19,8 @@ import tools.jackson.databind.node.LongNode;
 import tools.jackson.databind.node.StringNode;
 
 /**
- * Reads a path from left to right, with the freedoms that the parser of kubectl and of printer columns takes: brackets end at the first
- * {@code ]}, spaces are skipped, and what is between quotes in brackets is read as names again, so its dots need an escape.
+ * Parses a JSONPath with the quirks of kubectl's parser: brackets end at the first {@code ]}, spaces are skipped, and
+ * quoted names in brackets are parsed again, so their dots must be escaped.
  */
 final class JsonPathParser {
 
@@ -35,7 +35,7 @@ final class JsonPathParser {
     private int at;
 
     private JsonPathParser(String path) {
-        // what follows a brace that closes the path is no longer part of it
+        // Anything after a closing brace is not part of the path.
         this.text = path + END;
     }
 
@@ -174,7 +174,7 @@ final class JsonPathParser {
         }
     }
 
-    /** Without any number it means the first element. */
+    /** Parses an index or slice. Empty brackets select the first element. */
     private static JsonPathStep slice(String inside) throws JsonPathException {
         Matcher numbers = SLICE.matcher(inside);
         if (!numbers.matches()) {
@@ -213,7 +213,7 @@ final class JsonPathParser {
                 : new Filter(parse(inside), "", List.of());
     }
 
-    /** The parenthesis that closes a filter: the first one that is not in the first quoted text. */
+    /** Finds the parenthesis that closes a filter, which is the first one outside the first quoted string. */
     private int filterEnd(int start) throws JsonPathException {
         char quote = 0;
         boolean closed = false;

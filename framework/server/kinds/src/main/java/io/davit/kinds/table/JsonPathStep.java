@@ -8,10 +8,10 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ShortNode;
 
-/** One step of a path: from the values that the steps before it led to, to the next ones. */
+/** One step of a JSONPath, which maps the results of the previous step to new results. */
 sealed interface JsonPathStep {
 
-    /** Values that a step may lead to: each {@code ..} multiplies them, and no cell shows as many. */
+    /** The maximum number of results of a step, since each {@code ..} multiplies them. */
     int MOST_VALUES = 100_000;
 
     List<JsonNode> from(List<JsonNode> values) throws JsonPathException;
@@ -27,7 +27,7 @@ sealed interface JsonPathStep {
         return at;
     }
 
-    /** What is in a value: of a map its members by name, of a text its bytes. */
+    /** Returns the children of a value. Those of a map are sorted by name, and those of a string are its bytes. */
     private static List<JsonNode> children(JsonNode value) {
         List<JsonNode> all = new ArrayList<>();
         if (value.isObject()) {
@@ -44,7 +44,7 @@ sealed interface JsonPathStep {
         return all;
     }
 
-    /** A text, number or truth value as written. A text stands alone, the others once for each value. */
+    /** A string, number or boolean literal. A string yields one result; the others yield one per input value. */
     record Literal(JsonNode value) implements JsonPathStep {
         @Override
         public List<JsonNode> from(List<JsonNode> values) {
@@ -54,7 +54,7 @@ sealed interface JsonPathStep {
         }
     }
 
-    /** A word that is no path: {@code range} and {@code end} mean something in templates of kubectl only. */
+    /** An identifier such as {@code range} or {@code end}, which is meaningful only in kubectl templates. */
     record Word(String word) implements JsonPathStep {
         @Override
         public List<JsonNode> from(List<JsonNode> values) throws JsonPathException {
@@ -85,7 +85,7 @@ sealed interface JsonPathStep {
         }
     }
 
-    /** The values and everything in them that has something in it. */
+    /** Recursive descent, which selects the values and all of their descendants that have children. */
     record Descendants() implements JsonPathStep {
         @Override
         public List<JsonNode> from(List<JsonNode> values) throws JsonPathException {
@@ -112,10 +112,10 @@ sealed interface JsonPathStep {
     }
 
     /**
-     * Elements of a list from one index to before another.
+     * A slice of a list, with an exclusive end.
      *
      * @param end null for the end of the list
-     * @param single whether {@code end} is only the index after {@code start}
+     * @param single whether this is a single index, so that {@code end} is derived from {@code start}
      */
     record Slice(
             long start,
@@ -164,7 +164,7 @@ sealed interface JsonPathStep {
         }
     }
 
-    /** The elements for which a comparison holds; without an operator, those at which the left path leads anywhere. */
+    /** Selects the elements that satisfy a comparison or, without an operator, those in which the left path exists. */
     record Filter(List<JsonPathStep> left, String operator, List<JsonPathStep> right) implements JsonPathStep {
         @Override
         public List<JsonNode> from(List<JsonNode> values) throws JsonPathException {
@@ -218,7 +218,7 @@ sealed interface JsonPathStep {
             };
         }
 
-        /** Only values of one type compare: an integer is neither less than nor equal to a number with a fraction. */
+        /** Compares two values of the same type. Integers and floating-point numbers are not comparable. */
         private static int order(JsonNode one, JsonNode other, boolean equality) throws JsonPathException {
             if (one.isString() && other.isString()) {
                 return one.stringValue().compareTo(other.stringValue());

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
 
-/** Values as text, as a Go program prints them: whole numbers in full, very large and very small ones with an exponent. */
+/** Formats values as Go prints them: integers in full, and very large or very small numbers with an exponent. */
 final class PlainText {
 
     private PlainText() {}
@@ -19,7 +19,7 @@ final class PlainText {
         return value.isNumber() && !value.isIntegralNumber() ? number(value.doubleValue(), -4) : value.asString("");
     }
 
-    /** Compact JSON with sorted keys. */
+    /** Returns compact JSON with sorted keys. */
     static String json(JsonNode value) {
         StringBuilder text = new StringBuilder();
         write(value, text);

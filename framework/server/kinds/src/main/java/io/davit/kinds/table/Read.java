@@ -8,7 +8,9 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Reads fields by path; what is absent or of another type reads as empty, zero or false. */
+/**
+ * Reads and formats fields for table cells. A field that is absent or has the wrong type reads as empty, zero or false.
+ */
 public final class Read {
 
     public static final String NONE = "<none>";
@@ -34,7 +36,7 @@ public final class Read {
         return at.isValueNode() ? at.asString("") : "";
     }
 
-    /** The text, or what stands for an empty one. */
+    /** Returns the string, or the placeholder if it is empty. */
     public static String textOr(String empty, JsonNode from, String... path) {
         String text = text(from, path);
         return text.isEmpty() ? empty : text;
@@ -57,7 +59,7 @@ public final class Read {
         return has(object, "metadata", "deletionTimestamp");
     }
 
-    /** The elements' texts, joined by commas. */
+    /** Joins the elements of a list with commas. */
     public static String joined(JsonNode list) {
         return String.join(",", texts(list));
     }
@@ -68,14 +70,14 @@ public final class Read {
         return all;
     }
 
-    /** One field of each element, joined by commas. */
+    /** Joins one field of each element with commas. */
     public static String joined(JsonNode list, String field) {
         List<String> all = new ArrayList<>();
         list.forEach(each -> all.add(text(each, field)));
         return String.join(",", all);
     }
 
-    /** A map of strings as {@code a=b,c=d}, sorted; {@code <none>} when empty. */
+    /** Formats a string map as sorted {@code a=b,c=d} pairs, or {@code <none>} if it is empty. */
     public static String labels(JsonNode map) {
         Map<String, String> sorted = new TreeMap<>();
         map.properties().forEach(e -> sorted.put(e.getKey(), e.getValue().asString("")));
@@ -84,7 +86,7 @@ public final class Read {
         return pairs.isEmpty() ? NONE : String.join(",", pairs);
     }
 
-    /** The condition of that type; null when there is none. */
+    /** Returns the condition of this type, or null if there is none. */
     public static @Nullable JsonNode condition(ObjectNode object, String type) {
         JsonNode found = null;
         for (JsonNode each : at(object, "status", "conditions")) {
@@ -100,7 +102,7 @@ public final class Read {
         return found != null && text(found, "status").equals("True");
     }
 
-    /** {@code True} or {@code False} as people write it, {@code <unset>} for a field that may be left open. */
+    /** Formats an optional boolean as {@code True}, {@code False} or {@code <unset>}. */
     public static String word(JsonNode value) {
         if (!value.isBoolean()) {
             return UNSET;
@@ -108,7 +110,7 @@ public final class Read {
         return value.booleanValue() ? "True" : "False";
     }
 
-    /** The first few, and how many more there are. */
+    /** Joins the first {@code most} values, followed by the number of remaining ones. */
     public static String some(List<String> all, int most, String separator) {
         String shown = String.join(separator, all.subList(0, Math.min(most, all.size())));
         return all.size() > most ? shown + " + " + (all.size() - most) + " more..." : shown;

@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.TreeSet;
 import tools.jackson.databind.JsonNode;
 
-/** Label selectors in the words of {@code kubectl -l}: {@code app=web,tier in (a,b),!old}. */
+/** Formats label selectors in the syntax of {@code kubectl -l}, such as {@code app=web,tier in (a,b),!old}. */
 public final class Selectors {
 
     private Selectors() {}
 
-    /** The selector; {@code <none>} when it selects by nothing, {@code <error>} when it makes no sense. */
+    /** Formats the selector; returns {@code <none>} if it is empty, and {@code <error>} if it is invalid. */
     public static String orNone(JsonNode selector) {
         List<Requirement> all = requirements(selector);
         if (all.stream().anyMatch(each -> each.text.isEmpty())) {
@@ -20,7 +20,7 @@ public final class Selectors {
         return all.isEmpty() ? Read.NONE : joined(all);
     }
 
-    /** The selector; empty when it selects by nothing or makes no sense. */
+    /** Formats the selector; returns an empty string if it is empty or invalid. */
     public static String orEmpty(JsonNode selector) {
         List<Requirement> all = requirements(selector);
         return all.stream().anyMatch(each -> each.text.isEmpty()) ? "" : joined(all);

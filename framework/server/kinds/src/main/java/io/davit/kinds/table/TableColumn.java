@@ -4,17 +4,17 @@ import io.davit.model.json.Json;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A column of a Table.
+ * A column definition of a Table.
  *
- * @param name the heading; clients print it in capitals
+ * @param name the heading, which clients print in uppercase
  * @param type {@code string}, {@code integer}, {@code number}, {@code boolean} or {@code date}
- * @param format {@code name} marks the object's name; mostly empty
- * @param description what the column shows
- * @param priority 0 is always printed, anything higher only in wide output
+ * @param format {@code name} for the column with the object's name; usually empty
+ * @param description the column's description
+ * @param priority 0 to always show the column, or higher to show it only in wide output
  */
 public record TableColumn(String name, String type, String format, String description, int priority) {
 
-    /** As an element of {@code columnDefinitions}. */
+    /** Returns the JSON for {@code columnDefinitions}. */
     public ObjectNode json() {
         return Json.object()
                 .put("name", name)

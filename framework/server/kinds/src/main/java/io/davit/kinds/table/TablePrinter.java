@@ -8,29 +8,30 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Shows objects of one resource as rows of a Table.
+ * Converts the objects of one resource to Table rows.
  *
- * <p>Objects come in the version in which they are stored. Any object gets a row, also one without any content (a bookmark).
+ * <p>Objects are passed in their storage version. Every object gets a row, even an empty one such as a bookmark.
  *
- * @see <a href="https://kubernetes.io/docs/reference/using-api/api-concepts/#receiving-resources-as-tables">Resources as tables</a>
+ * @see <a href="https://kubernetes.io/docs/reference/using-api/api-concepts/#receiving-resources-as-tables">Resources
+ *     as tables</a>
  */
 public interface TablePrinter {
 
     List<TableColumn> columns();
 
     /**
-     * The cells of an object's row, in the order of the columns: strings, numbers, booleans and nulls.
+     * Returns the cells of an object's row in column order: strings, numbers, booleans and nulls.
      *
-     * @param now the time that ages are counted to
+     * @param now the current time, for ages
      */
     ArrayNode cells(ObjectNode object, Instant now);
 
-    /** In which order rows come; as the list has them for most. */
+    /** Returns the order of the rows. Most printers keep the list's order. */
     default @Nullable Comparator<ObjectNode> order() {
         return null;
     }
 
-    /** What the row's {@code conditions} say; empty for most. */
+    /** Returns the row's {@code conditions}; empty for most kinds. */
     default List<RowCondition> conditions(ObjectNode object) {
         return List.of();
     }

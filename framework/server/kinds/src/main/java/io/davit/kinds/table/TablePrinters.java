@@ -2,7 +2,7 @@ package io.davit.kinds.table;
 
 import java.util.List;
 
-/** Printers that belong to no kind. */
+/** Table printers that are not specific to a kind. */
 public final class TablePrinters {
 
     private static final TablePrinter CREATED_AT = Columns.named().createdAt().build();
@@ -14,22 +14,22 @@ public final class TablePrinters {
 
     private TablePrinters() {}
 
-    /** Shows the name and the creation time. */
+    /** Returns a printer for the name and the creation time. */
     public static TablePrinter createdAt() {
         return CREATED_AT;
     }
 
-    /** Shows the name and the age. */
+    /** Returns a printer for the name and the age. */
     public static TablePrinter age() {
         return Columns.named().age().build();
     }
 
-    /** Shows the columns of a CustomResourceDefinition, and the age when it has none. */
+    /** Returns a printer for a CRD's additional printer columns, or for the age if it has none. */
     public static TablePrinter custom(List<PrinterColumn> columns) {
         return CustomPrinter.of(columns);
     }
 
-    /** The printer of {@code autoscaling/v1} Scale, which every {@code scale} subresource answers with. */
+    /** Returns the printer for the {@code autoscaling/v1} Scale that every {@code scale} subresource returns. */
     public static TablePrinter scale() {
         return SCALE;
     }

@@ -1,6 +1,6 @@
 package io.davit.kinds.table;
 
-/** The text that a quoted literal of Go stands for, which here may have single quotes too. */
+/** Unquotes a Go string literal, which in JSONPath may also use single quotes. */
 final class Unquoted {
 
     private static final String NAMED = "abfnrtv";
@@ -15,7 +15,9 @@ final class Unquoted {
         this.quote = quote;
     }
 
-    /** @param text what is between the quotes */
+    /**
+     * @param text the characters between the quotes
+     */
     static String of(String text, char quote) throws JsonPathException {
         return text.indexOf('\\') < 0 ? text : new Unquoted(text, quote).read();
     }

@@ -1,4 +1,4 @@
-/** How objects are shown as rows of a Table, as {@code kubectl get} prints them. */
+/** Converts objects to the Table rows that {@code kubectl get} prints. */
 @NullMarked
 package io.davit.kinds.table;
 

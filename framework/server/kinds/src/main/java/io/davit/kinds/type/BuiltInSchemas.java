@@ -13,9 +13,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The schemas of the built-in kinds, made from their Go types when first asked for.
+ * The schemas of the built-in kinds, derived lazily from their Go types.
  *
- * <p>Descriptions are left out: only OpenAPI needs them.
+ * <p>They have no descriptions, which only OpenAPI needs.
  */
 public final class BuiltInSchemas {
 
@@ -23,7 +23,10 @@ public final class BuiltInSchemas {
 
     private BuiltInSchemas() {}
 
-    /** The schema of any built-in kind, also of those without a resource of their own: lists, {@code Scale}, {@code DeleteOptions}. */
+    /**
+     * Returns the schema of a built-in kind, including kinds without their own resource, such as lists, {@code Scale}
+     * and {@code DeleteOptions}.
+     */
     public static Schema of(GroupVersionKind kind) {
         StructType type = TypeTable.get().kind(kind);
         if (type == null) {
@@ -32,7 +35,7 @@ public final class BuiltInSchemas {
         return of(type);
     }
 
-    /** The schema of a definition; {@link Schema#reference()} is its name. */
+    /** Returns the schema of a definition. {@link Schema#reference()} is the definition's name. */
     public static Schema of(StructType type) {
         return Schema.builder().reference(type.name(), () -> definition(type)).build();
     }

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/** Makes the types of a kind, of its list, and of the objects inside it from the paths of its fields. */
+/** Builds the types of a kind, its list and its nested objects from declared field paths. */
 final class DeclaredTypes {
 
     private static final String META = "io.k8s.apimachinery.pkg.apis.meta.v1.";
@@ -41,7 +41,7 @@ final class DeclaredTypes {
         return List.of(field("-", types.type(META + "TypeMeta"), 0), field("metadata", types.type(META + metadata), 1));
     }
 
-    /** The fields below a path; where a path goes on, an object is between. */
+    /** Returns the fields directly under a path. Longer paths become nested objects. */
     private List<Field> members(String under, String owner) {
         Set<String> names = new LinkedHashSet<>();
         fields.keySet().stream()
@@ -87,7 +87,10 @@ final class DeclaredTypes {
         return new Field(name, type, !name.equals("items"), false, false, number, "");
     }
 
-    /** As upstream names definitions: {@code com.example.toys.v1.Widget} for a kind of {@code toys.example.com/v1}. */
+    /**
+     * Returns the definition name by Kubernetes' convention, such as {@code com.example.toys.v1.Widget} for a kind of
+     * {@code toys.example.com/v1}.
+     */
     private String fullName(String name) {
         List<String> words = new ArrayList<>(List.of(kind.group().split("\\.")));
         return String.join(".", words.reversed()) + "." + kind.version() + "." + name;

@@ -9,7 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 
-/** What the published client libraries say of definitions and their fields, from {@code descriptions.bin}. Only OpenAPI needs it. */
+/** The descriptions of OpenAPI definitions and their fields, loaded from {@code descriptions.bin}. */
 public final class Descriptions {
 
     private static final Description NONE = new Description("", Map.of());
@@ -19,10 +19,10 @@ public final class Descriptions {
     private final Map<String, Integer> offsets = new HashMap<>();
 
     /**
-     * A definition's own text and those of its fields.
+     * The descriptions of a definition and its fields.
      *
-     * @param text empty when there is none
-     * @param fields by JSON name
+     * @param text the definition's description; empty if there is none
+     * @param fields the field descriptions by JSON name
      */
     public record Description(String text, Map<String, String> fields) {
 
@@ -41,7 +41,7 @@ public final class Descriptions {
         bodyStart = bytes.length - in.available();
     }
 
-    /** The texts of this process, read when first asked for. */
+    /** Returns the shared instance, which is loaded on first use. */
     public static Descriptions get() {
         return Holder.TEXTS;
     }

@@ -40,7 +40,7 @@ public final class Field {
         this.factsText = factsText;
     }
 
-    /** The name in JSON; {@code -} for a struct whose fields stand in its owner's place. */
+    /** Returns the JSON name, or {@code -} for an inlined struct. */
     public String name() {
         return name;
     }
@@ -57,22 +57,22 @@ public final class Field {
         return omitEmpty;
     }
 
-    /** Whether a struct or time without content is left out of JSON. */
+    /** Returns whether an empty struct or zero time is omitted from JSON. */
     public boolean omitZero() {
         return omitZero;
     }
 
-    /** Whether JSON has the field even when it is empty. */
+    /** Returns whether the field is serialized even if it is empty. */
     public boolean isAlwaysWritten() {
         return alwaysWritten;
     }
 
-    /** Whether OpenAPI calls it required. */
+    /** Returns whether OpenAPI marks the field as required. */
     public boolean required() {
         return required;
     }
 
-    /** The protobuf field number; 0 when protobuf does not carry the field. */
+    /** Returns the protobuf field number, or 0 if the field is not in protobuf. */
     public int number() {
         return number;
     }
@@ -81,7 +81,10 @@ public final class Field {
         return name.equals("-");
     }
 
-    /** What OpenAPI says beyond the type: {@code listType}, {@code format}, {@code enum}, …; {@code default3} and {@code enum3} are OpenAPI v3's. */
+    /**
+     * Returns the field's OpenAPI attributes, such as {@code listType}, {@code format} and {@code enum}. {@code
+     * default3} and {@code enum3} apply to OpenAPI v3.
+     */
     public JsonNode facts() {
         JsonNode known = facts;
         if (known == null) {
@@ -91,7 +94,7 @@ public final class Field {
         return known;
     }
 
-    /** A fact that is a list of texts; empty when absent. */
+    /** Returns an attribute that is a list of strings; empty if it is absent. */
     public List<String> factTexts(String fact) {
         List<String> texts = new ArrayList<>();
         facts().path(fact).forEach(element -> texts.add(element.asString()));

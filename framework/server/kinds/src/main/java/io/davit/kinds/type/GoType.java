@@ -1,6 +1,8 @@
 package io.davit.kinds.type;
 
-/** The type of a field as the published Go types declare it: it decides what JSON is accepted, how a wrong value is refused, and how protobuf carries it. */
+/**
+ * The Go type of a field. It determines the accepted JSON, the error for an invalid value, and the protobuf encoding.
+ */
 public sealed interface GoType
         permits GoType.Basic,
                 GoType.Bytes,
@@ -11,10 +13,10 @@ public sealed interface GoType
                 GoType.Any,
                 StructType {
 
-    /** The name in messages, such as {@code []v1.Container}. */
+    /** Returns the type's name in error messages, such as {@code []v1.Container}. */
     String display();
 
-    /** The types that JSON numbers, texts and truth values decode to. */
+    /** The types of JSON numbers, strings and booleans. */
     enum Primitive {
         BOOL,
         STRING,
@@ -23,16 +25,16 @@ public sealed interface GoType
         FLOAT64
     }
 
-    /** Types with a JSON form of their own. */
+    /** The types with a custom JSON encoding. */
     enum Form {
         TIME,
         MICRO_TIME,
         QUANTITY,
         INT_OR_STRING,
-        /** Any object, kept as it is. */
+        /** Any object, preserved unchanged. */
         RAW_EXTENSION,
         FIELDS_V1,
-        /** Any JSON, kept as it is. */
+        /** Any JSON value, preserved unchanged. */
         JSON,
         SCHEMA_OR_ARRAY,
         SCHEMA_OR_BOOL,
@@ -41,12 +43,15 @@ public sealed interface GoType
 
     record Basic(Primitive primitive, String display) implements GoType {}
 
-    /** Base64 in JSON. */
+    /** A byte slice, which is Base64-encoded in JSON. */
     record Bytes(String display) implements GoType {}
 
     record ListOf(GoType element, String display) implements GoType {
 
-        /** Whether protobuf has it as a message of its own: named lists of texts are, such as {@code ExtraValue}. */
+        /**
+         * Returns whether protobuf wraps the list in a message, as it does for named string lists such as {@code
+         * ExtraValue}.
+         */
         public boolean message() {
             return element instanceof Basic && !display.startsWith("[]");
         }

@@ -10,7 +10,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/** A Go struct: the shape of a kind, or of an object inside one. Its fields are read when they are first asked for. */
+/** A Go struct that defines a kind or a nested object. Its fields are loaded lazily. */
 public final class StructType implements GoType {
 
     private final String name;
@@ -19,7 +19,7 @@ public final class StructType implements GoType {
     private final Supplier<TypeReader.Raw> content;
     private volatile @Nullable Body body;
 
-    /** What the table holds of a struct, with the fields of inlined structs put in their place. */
+    /** The loaded content of a struct, with inlined structs flattened. */
     record Body(
             List<Field> own,
             List<Field> fields,
@@ -27,7 +27,9 @@ public final class StructType implements GoType {
             Map<String, Integer> indexes,
             String facts) {}
 
-    /** @param content called when the fields are first asked for */
+    /**
+     * @param content loads the fields on first use
+     */
     StructType(String name, String group, String version, Supplier<TypeReader.Raw> content) {
         this.name = name;
         this.group = group;
@@ -35,38 +37,38 @@ public final class StructType implements GoType {
         this.content = content;
     }
 
-    /** The definition's name, such as {@code io.k8s.api.core.v1.PodSpec}. */
+    /** Returns the definition name, such as {@code io.k8s.api.core.v1.PodSpec}. */
     public String name() {
         return name;
     }
 
-    /** Without the package: {@code PodSpec}. */
+    /** Returns the name without the package, such as {@code PodSpec}. */
     public String simpleName() {
         return name.substring(name.lastIndexOf('.') + 1);
     }
 
-    /** Whether objects of it carry {@code apiVersion} and {@code kind}. */
+    /** Returns whether the type has {@code apiVersion} and {@code kind}. */
     public boolean isKind() {
         return !version.isEmpty();
     }
 
-    /** For a kind; those of {@code meta/v1} have the empty group. */
+    /** Returns the group, version and kind. Kinds of {@code meta/v1} have the empty group. */
     public GroupVersionKind kind() {
         return new GroupVersionKind(group, version, simpleName());
     }
 
-    /** With the package's last word: {@code v1.PodSpec}. */
+    /** Returns the name as Go prints it, such as {@code v1.PodSpec}. */
     @Override
     public String display() {
         return TypeReader.display(name);
     }
 
-    /** As JSON has them, in the order of the struct: the fields of inlined structs stand among the others. */
+    /** Returns the JSON fields in struct order, with inlined structs flattened. */
     public List<Field> fields() {
         return body().fields;
     }
 
-    /** As declared: an inlined struct is one field, named {@code -}. This is how protobuf has them. */
+    /** Returns the fields as declared and as protobuf encodes them: an inlined struct is one field, named {@code -}. */
     public List<Field> declaredFields() {
         return body().own;
     }
@@ -76,17 +78,23 @@ public final class StructType implements GoType {
         return index < 0 ? null : fields().get(index);
     }
 
-    /** Where in {@link #fields()} a field is; -1 when there is no such field. Case matters. */
+    /** Returns the index of a field in {@link #fields()}, or -1 if there is none. The name is case-sensitive. */
     public int indexOf(String jsonName) {
         return body().indexes.getOrDefault(jsonName, -1);
     }
 
-    /** The names of the inlined structs that lead to a field of {@link #fields()}, outermost first: Go's reader names them. */
+    /**
+     * Returns the names of the inlined structs that enclose a field of {@link #fields()}, outermost first, for Go's
+     * error messages.
+     */
     public List<String> embedding(int index) {
         return body().embeddings.get(index);
     }
 
-    /** What OpenAPI says of the definition beyond its fields: {@code mapType}, {@code type}, {@code format}, {@code kind}, {@code unions}. */
+    /**
+     * Returns the definition's OpenAPI attributes: {@code mapType}, {@code type}, {@code format}, {@code kind} and
+     * {@code unions}.
+     */
     public JsonNode facts() {
         String text = body().facts;
         return text.isEmpty() ? Json.object() : Json.parse(text);

@@ -13,14 +13,14 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** Reads {@code types.bin}, which the build writes: the index at once, each type when it is asked for. */
+/** Reads the generated {@code types.bin}: the index eagerly, and each type on demand. */
 final class TypeReader {
 
     private static final int ALIAS = 0;
     private static final int CUSTOM = 1;
     private static final int STRUCT = 2;
 
-    /** A struct as the table has it. */
+    /** A struct as it is stored in the table. */
     record Raw(List<Field> fields, String facts) {}
 
     private final byte[] bytes;
@@ -94,7 +94,10 @@ final class TypeReader {
         return new Field(name, type, (flags & 1) != 0, (flags & 2) != 0, (flags & 4) != 0, number, text(in));
     }
 
-    /** The type that a Go type expression with full names stands for, such as {@code map[string][]io.k8s.api.core.v1.Container}. */
+    /**
+     * Resolves a Go type expression with fully qualified names, such as {@code
+     * map[string][]io.k8s.api.core.v1.Container}.
+     */
     GoType type(String expression) {
         GoType known = types.get(expression);
         if (known == null) {
@@ -104,7 +107,9 @@ final class TypeReader {
         return known;
     }
 
-    /** {@code alias}: the name of the named type whose underlying type this is; empty when there is none. */
+    /**
+     * @param alias the named type whose underlying type this is; empty if there is none
+     */
     private GoType parse(String expression, String alias) {
         String display = alias.isEmpty() ? display(expression) : display(alias);
         if (expression.startsWith("*")) {
@@ -177,7 +182,7 @@ final class TypeReader {
         };
     }
 
-    /** The last word of the package and the name, as Go prints types. */
+    /** Returns the last package segment and the name, as Go prints types. */
     static String display(String fullName) {
         int name = fullName.lastIndexOf('.');
         return name < 0 ? fullName : fullName.substring(fullName.lastIndexOf('.', name - 1) + 1);

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** Every Go type of the built-in kinds, by definition name and by kind. The fields of a type are read when they are first asked for. */
+/** The Go types of all built-in kinds, by definition name and by kind. Fields are loaded lazily. */
 public final class TypeTable {
 
     private static final String META = "io.k8s.apimachinery.pkg.apis.meta.v1.";
@@ -24,7 +24,7 @@ public final class TypeTable {
         }
     }
 
-    /** The one table of this process. */
+    /** Returns the shared instance. */
     public static TypeTable get() {
         return Holder.TABLE;
     }
@@ -32,7 +32,7 @@ public final class TypeTable {
     /**
      * Adds the types of a kind that Kubernetes does not publish.
      *
-     * @param fields Go types by the path of their field, such as {@code int32} for {@code spec.size}
+     * @param fields the Go type of each field by path, such as {@code int32} for {@code spec.size}
      */
     public void declare(GroupVersionKind kind, Map<String, String> fields) {
         for (StructType type : DeclaredTypes.of(kind, fields, reader)) {
@@ -43,12 +43,12 @@ public final class TypeTable {
         }
     }
 
-    /** The struct of a definition, such as {@code io.k8s.api.core.v1.PodSpec}. */
+    /** Looks up the struct of a definition, such as {@code io.k8s.api.core.v1.PodSpec}. */
     public @Nullable StructType struct(String definition) {
         return reader.struct(definition);
     }
 
-    /** The struct of a definition that is known to exist. */
+    /** Returns the struct of a definition that must exist. */
     public StructType required(String definition) {
         StructType type = reader.struct(definition);
         if (type == null) {
@@ -57,12 +57,15 @@ public final class TypeTable {
         return type;
     }
 
-    /** A struct of {@code meta/v1}, such as {@code Status}; there must be one. */
+    /** Returns a {@code meta/v1} struct that must exist, such as {@code Status}. */
     public StructType meta(String simpleName) {
         return required(META + simpleName);
     }
 
-    /** The struct of a kind; kinds of {@code meta/v1} such as {@code DeleteOptions} are found in every group and version. */
+    /**
+     * Looks up the struct of a kind. Kinds of {@code meta/v1}, such as {@code DeleteOptions}, are found in every group
+     * and version.
+     */
     public @Nullable StructType kind(GroupVersionKind kind) {
         StructType own = kinds.get(kind);
         if (own != null) {
@@ -72,7 +75,7 @@ public final class TypeTable {
         return meta != null && meta.isKind() ? meta : null;
     }
 
-    /** Whether any built-in kind but those of {@code meta/v1} is of this group and version. */
+    /** Returns whether the group version has a built-in kind, other than those of {@code meta/v1}. */
     public boolean knows(GroupVersion groupVersion) {
         return kinds.keySet().stream().anyMatch(kind -> kind.groupVersion().equals(groupVersion));
     }
@@ -81,7 +84,7 @@ public final class TypeTable {
         return reader.structs().values();
     }
 
-    /** The type of a Go type expression with full names. */
+    /** Resolves a Go type expression with fully qualified names. */
     public GoType type(String expression) {
         return reader.type(expression);
     }

@@ -1,4 +1,4 @@
-/** The Go types behind the built-in kinds, as tables: what JSON, protobuf and OpenAPI have in common. */
+/** Tables of the Go types of the built-in kinds, which drive JSON, protobuf and OpenAPI. */
 @NullMarked
 package io.davit.kinds.type;
 

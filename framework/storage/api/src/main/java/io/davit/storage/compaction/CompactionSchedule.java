@@ -15,13 +15,14 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compacts a store regularly, and keeps everything that could be read as the newest during the last minutes.
+ * Compacts a store periodically, retaining every revision that was current within the retention period.
  *
- * <p>Whoever opens a store starts it, and closes it before the store. It notes the revision each time it runs, and compacts what was already old at the newest
- * note that is old enough: with the defaults, a revision can be read for at least 5 and at most 10 minutes after the next one was written. A
- * compaction that fails is logged, and tried again the next time. The store keeps the notes, so it does not matter how often it is opened anew.
+ * <p>Start it after opening the store, and close it before the store. Each run records the current revision, and
+ * compacts up to the latest recorded revision that is older than the retention period. With the defaults, a revision
+ * stays readable for 5 to 10 minutes after the next one was written. A failed compaction is logged and retried in the
+ * next run. The records are kept in the store, so they survive restarts.
  *
- * <p>The defaults are those of kube-apiserver's {@code --etcd-compaction-interval}.
+ * <p>The defaults match kube-apiserver's {@code --etcd-compaction-interval}.
  */
 public final class CompactionSchedule implements AutoCloseable {
 
@@ -47,12 +48,12 @@ public final class CompactionSchedule implements AutoCloseable {
         this.keep = keep;
     }
 
-    /** Every 5 minutes, keeping 5, on a thread of its own. */
+    /** Starts compacting every 5 minutes with a retention of 5 minutes, on a dedicated thread. */
     public static CompactionSchedule start(Store store) {
         return start(store, DEFAULT_KEEP);
     }
 
-    /** Every 5 minutes, or as often as less than that is kept, on a thread of its own. */
+    /** Starts compacting on a dedicated thread, every 5 minutes or every {@code keep}, whichever is shorter. */
     public static CompactionSchedule start(Store store, Duration keep) {
         Duration every = keep.compareTo(DEFAULT_EVERY) < 0 ? keep : DEFAULT_EVERY;
         ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
@@ -63,7 +64,9 @@ public final class CompactionSchedule implements AutoCloseable {
         return schedule.every(every, thread);
     }
 
-    /** @param scheduler runs it; it is not shut down by {@link #close()} */
+    /**
+     * @param scheduler runs the compactions; {@link #close()} does not shut it down
+     */
     public static CompactionSchedule start(
             Store store, Duration every, Duration keep, Clock clock, ScheduledExecutorService scheduler) {
         return new CompactionSchedule(store, clock, clock, keep).every(every, scheduler);
@@ -74,7 +77,7 @@ public final class CompactionSchedule implements AutoCloseable {
         return this;
     }
 
-    /** No compaction begins after this; one that is under way still ends. */
+    /** Stops scheduling compactions. One that is in progress completes. */
     @Override
     public synchronized void close() {
         closed = true;
@@ -98,7 +101,8 @@ public final class CompactionSchedule implements AutoCloseable {
             notes.add(store.revision());
             Long old = notes.takeOlderThan(keep);
             if (old != null) {
-                // The noted revision was the newest at that moment, so it was still current within the time to keep.
+                // The recorded revision was the latest at that time, so it was still current within the retention
+                // period.
                 store.compact(old - 1);
             }
             store.remember(notes.write(clock.instant()));

@@ -9,10 +9,10 @@ import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which revision was the newest at which time, oldest first.
+ * Records which revision was the latest at which time, oldest first.
  *
- * <p>Time is what has passed while somebody looked, so a clock that is set makes no note older or younger. Only what passed between two processes is
- * told by the clock; notes from a later time than now count as new.
+ * <p>Ages are measured as time elapsed between observations, so adjusting the clock does not change them. Only the gap
+ * between two processes is taken from the wall clock; records dated in the future count as new.
  */
 final class Notes {
 
@@ -23,10 +23,14 @@ final class Notes {
     private Instant looked;
     private Duration passed = Duration.ZERO;
 
-    /** @param at how much had passed */
+    /**
+     * @param at the elapsed time when the revision was recorded
+     */
     private record Note(Duration at, long revision) {}
 
-    /** @param passing only its differences count, and of these only those forward */
+    /**
+     * @param passing the time source; only its forward movement counts
+     */
     Notes(InstantSource passing) {
         this.passing = passing;
         this.looked = passing.instant();
@@ -36,7 +40,10 @@ final class Notes {
         notes.addLast(new Note(passed(), revision));
     }
 
-    /** The newest revision that is noted as at least this old, and forgets those up to it; null when there is none. */
+    /**
+     * Returns the latest recorded revision that is at least this old, or null if there is none, and removes the records
+     * up to it.
+     */
     @Nullable
     Long takeOlderThan(Duration age) {
         Duration limit = passed().minus(age);
@@ -47,7 +54,7 @@ final class Notes {
         return found;
     }
 
-    /** For another process, as times of a clock. */
+    /** Serializes the records with wall-clock times, for the next process. */
     byte[] write(Instant now) {
         ByteBuffer bytes = ByteBuffer.allocate(notes.size() * SIZE);
         for (Note note : notes) {
@@ -56,7 +63,7 @@ final class Notes {
         return bytes.array();
     }
 
-    /** Takes over what another process has written, up to a revision. */
+    /** Loads the records that an earlier process wrote, up to revision {@code newest}. */
     void read(byte[] written, Instant now, long newest) {
         ByteBuffer bytes = ByteBuffer.wrap(written);
         while (bytes.remaining() >= SIZE) {

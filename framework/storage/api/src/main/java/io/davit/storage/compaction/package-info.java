@@ -1,4 +1,4 @@
-/** When the past of a store is forgotten. */
+/** Periodic compaction of a store's history. */
 @NullMarked
 package io.davit.storage.compaction;
 

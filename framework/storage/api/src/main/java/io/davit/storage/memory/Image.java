@@ -18,10 +18,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All that an in-memory store holds, as one file in a directory.
+ * A checkpoint of an in-memory store, saved as one file in a directory.
  *
- * @param before what existed at the compacted revision
- * @param log every change after it
+ * @param before the entries that existed at the compacted revision
+ * @param log every change after that revision
  */
 record Image(long revision, long compacted, List<Entry> before, List<Change> log) {
 

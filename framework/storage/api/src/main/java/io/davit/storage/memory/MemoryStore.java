@@ -24,10 +24,11 @@ import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The in-memory engine: it keeps every revision until it is compacted, and forgets all when the process ends. When its past takes too
- * much of the process's memory, it compacts the older half of it by itself.
+ * The in-memory engine. It retains every revision until it is compacted, and loses all data when the process exits. If
+ * history takes too much of the heap, it compacts the older half automatically.
  *
- * <p>Writes take turns under one lock and tell every watch before they return. Reads take no lock, so a listener may read.
+ * <p>Writes are serialized by one lock, and are delivered to every watch before they return. Reads take no lock, so
+ * listeners may read.
  */
 public final class MemoryStore implements Store {
 
@@ -40,7 +41,7 @@ public final class MemoryStore implements Store {
     private final Watches watches;
     private final long mostPast;
 
-    /** How many bytes of values are kept that were replaced or deleted. */
+    /** The total size in bytes of retained values that have been replaced or deleted. */
     private long past;
 
     private volatile long revision;
@@ -54,17 +55,19 @@ public final class MemoryStore implements Store {
         this.watches = new Watches(revision, this::replay);
     }
 
-    /** An empty store, at revision 1. */
+    /** Creates an empty store at revision 1. */
     public static MemoryStore create() {
         return withPast(MOST_PAST);
     }
 
-    /** @param most how many bytes of replaced values are kept */
+    /**
+     * @param most the maximum total size in bytes of retained replaced values
+     */
     static MemoryStore withPast(long most) {
         return new MemoryStore(1, 0, most);
     }
 
-    /** The store that {@link #checkpoint} has written into this directory. */
+    /** Opens the store that {@link #checkpoint} wrote to this directory. */
     public static MemoryStore open(Path checkpoint) {
         Image image = Image.read(checkpoint);
         MemoryStore store = new MemoryStore(image.revision(), image.compacted(), MOST_PAST);
@@ -205,7 +208,7 @@ public final class MemoryStore implements Store {
         }
     }
 
-    /** The bytes that are kept only for the past since this change. */
+    /** Returns the number of bytes that this change turns into history. */
     private static long replaced(Change change) {
         Entry previous = change.previous();
         return previous == null ? 0 : previous.value().length;

@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The kept versions of one key, oldest first. Immutable, so that readers need no lock. */
+/** The retained versions of one key, oldest first. Immutable, so that readers need no lock. */
 final class Versions {
 
     static final Versions NONE = new Versions();
@@ -35,7 +35,7 @@ final class Versions {
         return index < 0 ? Optional.empty() : Optional.ofNullable(kept[index].entry());
     }
 
-    /** Without what only revisions up to and including this one need. */
+    /** Returns a copy without the versions that only revisions up to and including this one need. */
     Versions compacted(long revision) {
         int index = indexAt(revision);
         if (index < 0) {

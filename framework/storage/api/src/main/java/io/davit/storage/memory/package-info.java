@@ -1,4 +1,4 @@
-/** The engine that keeps everything in memory, for tests and for trying things out. */
+/** The in-memory storage engine, for tests and experiments. */
 @NullMarked
 package io.davit.storage.memory;
 

@@ -4,14 +4,14 @@ import io.davit.storage.Change;
 import io.davit.storage.CompactedException;
 import java.util.function.Consumer;
 
-/** The changes of the past, as an engine keeps them. */
+/** An engine's retained change history. */
 @FunctionalInterface
 public interface History {
 
     /**
-     * Hands over every kept change with {@code after < revision <= upTo}, in order.
+     * Passes every change with {@code after < revision <= upTo} to the consumer, in order.
      *
-     * @throws CompactedException when some of them are no longer kept
+     * @throws CompactedException if some of them have been compacted
      */
     void replay(long after, long upTo, Consumer<Change> to);
 }

@@ -13,11 +13,12 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The running watches of one store.
+ * Dispatches the changes of one store to its watches.
  *
- * <p>Everything is told under one lock, so an engine that publishes in the order of revisions gives every watch that order. A watch that
- * begins in the past first replays without the lock, so that a long history does not hold up writes, and takes the lock only
- * for what was written meanwhile. A listener that throws is told that it failed, and dropped: it must not end the store.
+ * <p>All deliveries happen under one lock, so every watch sees changes in the order in which the engine publishes them.
+ * A watch from an earlier revision first replays history without the lock, so that it does not delay writes, and takes
+ * the lock only for the changes written in the meantime. A listener that throws is notified of its failure and removed;
+ * it does not affect the store.
  */
 public final class Watches {
 
@@ -30,26 +31,30 @@ public final class Watches {
     private long told;
     private @Nullable StoreException ended;
 
-    /** @param told the newest revision, from which on {@link #publish} will be called */
+    /**
+     * @param told the current revision; {@link #publish} will be called for all later ones
+     */
     public Watches(long told, History history) {
         this.told = told;
         this.history = history;
     }
 
     /**
-     * Makes changes visible and tells of them.
+     * Makes changes visible and delivers them to the watches.
      *
-     * @param changes the next ones, in the order of their revisions; not empty
-     * @param visible is called with the newest revision before anybody is told, so that a listener can read what it is told of
+     * @param changes the next changes, in revision order; not empty
+     * @param visible called with the latest revision before any delivery, so that listeners can read the changes they
+     *     receive
      */
     public void publish(List<Change> changes, LongConsumer visible) {
         publish(changes, changes.getLast().revision(), visible);
     }
 
     /**
-     * Makes changes visible and tells of them, where a revision may have several changes or none that matters here.
+     * Makes changes visible and delivers them, for engines in which a revision may have several changes, or no relevant
+     * one.
      *
-     * @param reached the revision up to which these are all
+     * @param reached the revision up to which {@code changes} is complete
      */
     public void publish(List<Change> changes, long reached, LongConsumer visible) {
         telling.lock();
@@ -65,7 +70,7 @@ public final class Watches {
         }
     }
 
-    /** Starts a watch, with what history has after {@code revision}. */
+    /** Starts a watch, first replaying the history after {@code revision}. */
     public Subscription start(String prefix, long revision, WatchListener listener) {
         Watch watch = new Watch(prefix, revision, listener);
         watch.catchUp(told());
@@ -84,7 +89,7 @@ public final class Watches {
         return watch;
     }
 
-    /** Refuses what a listener must not do: a write inside a delivery would overtake the change that is being told. */
+    /** Fails if called from a listener, because a write during a delivery would overtake the change being delivered. */
     public void requireNotTelling() {
         if (telling.isHeldByCurrentThread()) {
             throw new StoreException(
@@ -92,7 +97,7 @@ public final class Watches {
         }
     }
 
-    /** Ends every watch with this cause, and refuses new ones. */
+    /** Fails every watch with this cause, and rejects new ones. */
     public void end(StoreException cause) {
         telling.lock();
         try {

@@ -1,4 +1,4 @@
-/** How an engine tells its watches of changes: in order, without a gap, one at a time. */
+/** Delivers an engine's changes to its watches: in order, without gaps, and one at a time. */
 @NullMarked
 package io.davit.storage.watch;
 

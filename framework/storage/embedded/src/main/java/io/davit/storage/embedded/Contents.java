@@ -6,8 +6,9 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
 /**
- * How far RocksDB's table of contents reaches: the number of its current manifest, which only grows, and that file's size, which only
- * grows too. A shorter one would be taken for an older state of the database, and newer tables for leftovers.
+ * The position of RocksDB's manifest: the number of the current manifest file, and its size. Both only increase.
+ * RocksDB would mistake a truncated manifest for an older state of the database, and delete newer SST files as
+ * obsolete.
  */
 record Contents(long number, long size) {
 
@@ -19,7 +20,7 @@ record Contents(long number, long size) {
         return new Contents(Long.parseLong(manifest.substring(manifest.indexOf(MANIFEST) + MANIFEST.length())), size);
     }
 
-    /** As it is in a directory; {@link #NONE} when there is none to be found. */
+    /** Reads the position from a database directory; {@link #NONE} if it has no manifest. */
     static Contents in(Path database) throws IOException {
         try {
             String manifest = Files.readString(database.resolve("CURRENT")).strip();
@@ -31,7 +32,7 @@ record Contents(long number, long size) {
         }
     }
 
-    /** The file that they are in, or that should name it. */
+    /** Returns the manifest file, or else the file that should name it. */
     static Path file(Path database) throws IOException {
         Path current = database.resolve("CURRENT");
         String manifest = Files.exists(current) ? Files.readString(current).strip() : "";

@@ -2,7 +2,7 @@ package io.davit.storage.embedded;
 
 import io.davit.storage.StoreException;
 
-/** What was acknowledged cannot be read any more. Nothing was changed, so that the damaged files can still be looked at. */
+/** Thrown if acknowledged writes can no longer be read. The corrupt files are left unchanged for inspection. */
 public final class DamagedException extends StoreException {
 
     private static final long serialVersionUID = 1L;
@@ -21,7 +21,7 @@ public final class DamagedException extends StoreException {
         this.problem = problem;
     }
 
-    /** What is damaged, and how, without advice. */
+    /** Returns the description of the corruption, without the remedy. */
     public String problem() {
         return problem;
     }

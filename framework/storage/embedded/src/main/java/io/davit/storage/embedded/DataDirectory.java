@@ -19,21 +19,21 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /**
- * A directory that holds a store, locked for this process.
+ * The data directory of a store, locked by this process.
  *
  * <pre>
- * format    "davit-store 1": whose directory it is, and how it is to be read; written first
- * lock      locked by the process that uses it
- * newest    see {@link NewestMark}; written once the database exists, so without it nothing was ever acknowledged
+ * format    "davit-store 1": identifies the directory and its format version; written first
+ * lock      locked by the process that uses the directory
+ * newest    see {@link NewestMark}; written once the database exists, so without it no write was ever acknowledged
  * db/       the database
- * damaged-N, replaced-N   what {@link Salvage} and {@link Restore} have put aside
+ * damaged-N, replaced-N   earlier databases that {@link Salvage} and {@link Restore} have set aside
  * </pre>
  */
 final class DataDirectory implements AutoCloseable {
 
     static final int FORMAT = 1;
 
-    /** What directories begin with that are only there while something is done. */
+    /** The name prefix of temporary directories. */
     static final String UNFINISHED = "unfinished";
 
     private static final String NAME = "davit-store ";
@@ -51,9 +51,10 @@ final class DataDirectory implements AutoCloseable {
     }
 
     /**
-     * Creates the directory when it is missing, and takes it.
+     * Creates the directory if it is missing, and locks it.
      *
-     * @throws StoreException when it cannot be created or written to, is somebody else's, has a newer format, or is in use
+     * @throws StoreException if it cannot be created or written to, belongs to another program, has a newer format, or
+     *     is in use
      */
     static DataDirectory take(Path directory) {
         Path path = existing(directory);
@@ -93,9 +94,11 @@ final class DataDirectory implements AutoCloseable {
     }
 
     /**
-     * Whether the database is yet to be made. It is only while the mark is missing; then nothing was acknowledged.
+     * Returns whether the database still has to be initialized, which is the case only while the marker file is missing
+     * and therefore no write was acknowledged.
      *
-     * @throws StoreException when the mark is missing but the database has content without its head: that is damage
+     * @throws StoreException if both the marker and {@code db/CURRENT} are missing from a database that has content,
+     *     which indicates corruption
      */
     boolean isNew() {
         if (Files.exists(mark())) {
@@ -107,12 +110,12 @@ final class DataDirectory implements AutoCloseable {
         throw new DamagedException("the data in " + path + " is damaged: newest and db/CURRENT are missing");
     }
 
-    /** Makes the directory's own entries durable. */
+    /** Syncs the directory's entries to disk. */
     void sync() throws IOException {
         sync(path);
     }
 
-    /** Makes a directory that was written as a whole, with its database inside, into one that can be taken. */
+    /** Turns a directory that contains a complete database into a valid data directory. */
     static void finish(Path path) throws IOException {
         writeFormat(path);
         sync(path);

@@ -8,12 +8,12 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The files of a database that is not open. */
+/** File operations on a closed database. */
 final class DatabaseFiles {
 
     private DatabaseFiles() {}
 
-    /** In a directory of its own, on disk when this returns. */
+    /** Copies the files into a new directory, and syncs them to disk. */
     static void copy(Path from, Path to) throws IOException {
         Files.createDirectory(to);
         for (Path file : in(from)) {
@@ -24,7 +24,9 @@ final class DatabaseFiles {
         }
     }
 
-    /** In a directory of its own; tables, which are never written to again, are in both and take no more space. */
+    /**
+     * Copies the files into a new directory. SST files are immutable, so they are hard-linked and take no extra space.
+     */
     static void link(Path from, Path to) throws IOException {
         Files.createDirectory(to);
         for (Path file : in(from)) {
@@ -37,7 +39,7 @@ final class DatabaseFiles {
         }
     }
 
-    /** A new directory {@code name-1}, {@code name-2} and so on. */
+    /** Returns the next unused directory of {@code name-1}, {@code name-2} and so on. */
     static Path numbered(Path directory, String name) throws IOException {
         int number = 1;
         while (Files.exists(directory.resolve(name + "-" + number))) {

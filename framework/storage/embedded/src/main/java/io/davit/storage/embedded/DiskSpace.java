@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 
 /**
- * Keeps a reserve of free disk space: writes are refused before the disk is so full that the database could not write what it has accepted, or not merge
- * its tables. They are taken again once there is room.
+ * Maintains a reserve of free disk space. Writes are rejected before the disk is too full for RocksDB to flush accepted
+ * writes or compact its SST files, and are accepted again once space is available.
  */
 final class DiskSpace implements Sequencer.Space {
 
@@ -20,7 +20,7 @@ final class DiskSpace implements Sequencer.Space {
     private final Rocks rocks;
     private volatile Merge merge = new Merge(-1, 0);
 
-    /** How much a merge may write, as long as the tables are these. */
+    /** The maximum output size of a RocksDB compaction, valid for one generation of SST files. */
     private record Merge(long generation, long most) {}
 
     private DiskSpace(DataDirectory directory, FileStore disk, Rocks rocks) {
@@ -61,7 +61,7 @@ final class DiskSpace implements Sequencer.Space {
         return merge.most();
     }
 
-    /** The size of all tables, also of those that are not complete. */
+    /** Returns the total size of all SST files, including those that are still being written. */
     private long written() throws IOException {
         long size = 0;
         try (DirectoryStream<Path> tables = Files.newDirectoryStream(directory.database(), "*.sst")) {

@@ -24,15 +24,16 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 
 /**
- * The embedded engine: one process, one directory, on RocksDB. An acknowledged write is on disk.
+ * The embedded engine, which stores the data of one process in one directory with RocksDB. An acknowledged write is on
+ * disk.
  *
- * <p>What it refuses to do, it says in one line that names the directory, and loses nothing acknowledged:
+ * <p>Failures never lose acknowledged writes, and are reported in one line that names the directory:
  * <ul>
- *   <li>A directory that cannot be created or written to, is another program's, has a newer format, is damaged, or is used by another
- *       process is refused when it is opened.</li>
- *   <li>When the disk is full, or nearly, writes are refused until there is room again; reads go on.</li>
- *   <li>When a write or its sync fails for another reason, it is unknown what is on disk: that write and all further ones are refused until the
- *       store is opened again; reads go on, of what was acknowledged.</li>
+ * <li>Opening fails if the directory cannot be created or written to, belongs to another program, has a newer format,
+ * is corrupt, or is in use by another process.</li>
+ * <li>If the disk is full or nearly full, writes are rejected until space is available. Reads continue.</li>
+ * <li>If a write or sync fails for another reason, the state on disk is unknown, so all writes are rejected until the
+ * store is reopened. Reads of acknowledged data continue.</li>
  * </ul>
  */
 public final class EmbeddedStore implements Store {
@@ -69,7 +70,7 @@ public final class EmbeddedStore implements Store {
         markContents();
     }
 
-    /** What a test may replace to make the disk fail. */
+    /** Hooks with which tests inject disk failures. */
     interface Seams {
 
         default Sequencer.Commit commit(Rocks rocks) {
@@ -82,19 +83,20 @@ public final class EmbeddedStore implements Store {
     }
 
     /**
-     * Opens the store in this directory, and makes an empty one when there is none.
+     * Opens the store in this directory, creating an empty one if there is none.
      *
-     * @throws StoreException when the directory cannot be used; the message says why, and what would work
+     * @throws StoreException if the directory cannot be used; the message gives the cause and the remedy
      */
     public static EmbeddedStore open(Path directory) {
         return open(directory, new Seams() {});
     }
 
     /**
-     * Opens also a damaged store, up to its last revision up to which nothing is missing. Later ones are lost; the damaged files are kept beside it.
+     * Opens the store, and if it is corrupt, recovers it up to the last revision with complete data. Later revisions
+     * are lost; the corrupt files are preserved in the data directory.
      *
-     * @param tell is told in one line what was done, when anything was
-     * @throws StoreException when there is no such revision, or the directory cannot be used for another reason
+     * @param tell receives a one-line summary if a recovery took place
+     * @throws StoreException if no revision can be recovered, or the directory cannot be used for another reason
      */
     public static EmbeddedStore openReadable(Path directory, Consumer<String> tell) {
         try {
@@ -106,26 +108,26 @@ public final class EmbeddedStore implements Store {
     }
 
     /**
-     * Puts a copy, as {@link #checkpoint} writes it, in the place of the store in a directory, which must not be open.
+     * Replaces the store in a directory with a snapshot written by {@link #checkpoint}. The store must not be open.
      *
-     * @throws StoreException when the copy is none or damaged; then everything is as before
+     * @throws StoreException if the snapshot is invalid or corrupt, in which case nothing is changed
      */
     public static Restored restore(Path copy, Path directory) {
         return Restore.of(copy, directory);
     }
 
     /**
-     * What was restored.
+     * The result of a restore.
      *
-     * @param revision the copy's newest
-     * @param replaced where the store is that was there before; null when there was none
+     * @param revision the snapshot's latest revision
+     * @param replaced the directory to which the previous store was moved; null if there was none
      */
     public record Restored(long revision, @Nullable Path replaced) {}
 
     /**
-     * Makes an empty store whose revisions go on after one that clients know from another store.
+     * Creates an empty store whose revisions continue after one that clients have seen in another store.
      *
-     * @throws StoreException when there is a store already, or the directory cannot be used for another reason
+     * @throws StoreException if a store already exists, or the directory cannot be used for another reason
      */
     public static EmbeddedStore createAfter(Path directory, long revision) {
         return open(directory, new Seams() {}, revision);
@@ -135,7 +137,9 @@ public final class EmbeddedStore implements Store {
         return open(path, seams, 0);
     }
 
-    /** @param before the last revision of another store that this one follows; 0 for none */
+    /**
+     * @param before the last revision of the store that this one succeeds; 0 for none
+     */
     private static EmbeddedStore open(Path path, Seams seams, long before) {
         DataDirectory directory = DataDirectory.take(path);
         Rocks rocks = null;
@@ -151,7 +155,7 @@ public final class EmbeddedStore implements Store {
             rocks = Rocks.open(directory.database(), create);
             if (create) {
                 if (before > 0) {
-                    // What the other store had is as good as compacted.
+                    // The previous store's history counts as compacted.
                     rocks.putDurably(Rows.COMPACTED, Rows.number(before));
                 }
                 NewestMark.create(directory.mark(), Math.max(1, before));
@@ -274,7 +278,7 @@ public final class EmbeddedStore implements Store {
         }
     }
 
-    /** On the same disk as the database, so that its tables need not be copied first. */
+    /** Stages the checkpoint on the database's disk, so that its SST files can be linked instead of copied. */
     @Override
     public void checkpoint(OutputStream out) throws IOException {
         requireOpen();
@@ -350,7 +354,7 @@ public final class EmbeddedStore implements Store {
         }
     }
 
-    /** The first revision that the log lacks; 0 when it has all. */
+    /** Returns the first revision that is missing from the log, or 0 if the log is complete. */
     static long firstMissing(RocksIterator rows, long from, long upTo) {
         long next = from;
         for (rows.seek(Rows.logKey(from)); next <= upTo; rows.next()) {

@@ -7,14 +7,14 @@ import java.security.SecureRandom;
 import java.util.Arrays;
 
 /**
- * The newest revision of every key that exists, so that most writes are decided without reading.
+ * An in-memory index of the latest revision of every live key, so that most compare-and-set checks need no read.
  *
- * <p>It knows keys by a 64-bit hash only, which takes some 30 bytes a key. Should two keys ever share one, it says so and the
- * decision needs a read: it never gives a wrong answer. It is used by one thread.
+ * <p>Keys are stored as 64-bit hashes, at about 30 bytes per key. If two keys collide, the index reports {@link
+ * #UNKNOWN} and the caller must read the database; it never returns a wrong revision. Not thread-safe.
  */
 final class Heads {
 
-    /** The key may or may not exist: ask the database. */
+    /** The key may or may not exist, so the caller must read the database. */
     static final long UNKNOWN = -1;
 
     private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
@@ -25,7 +25,7 @@ final class Heads {
     private long[] revisions = new long[1 << 10];
     private int used;
 
-    /** What a key is known by here, from the row of one of its versions. */
+    /** Returns the hash of a key, given the row of one of its versions. */
     static long hash(byte[] versionRow) {
         int end = versionRow.length - Long.BYTES;
         long hash = SEED ^ end;
@@ -40,12 +40,14 @@ final class Heads {
         return mix(hash ^ rest);
     }
 
-    /** The newest revision, 0 when no key with this hash exists, or {@link #UNKNOWN}. */
+    /** Returns the latest revision, 0 if no key has this hash, or {@link #UNKNOWN}. */
     long find(long hash) {
         return revisions[slot(hash)];
     }
 
-    /** @param revision {@link #UNKNOWN} when two keys have this hash; then it stays so */
+    /**
+     * @param revision {@link #UNKNOWN} if two keys have this hash, which is permanent
+     */
     void put(long hash, long revision) {
         int slot = slot(hash);
         if (revisions[slot] == UNKNOWN) {
@@ -66,7 +68,7 @@ final class Heads {
         }
         used--;
         int mask = revisions.length - 1;
-        // What was pushed past the hole moves back into it, so that no probe stops too early.
+        // Shift later entries back into the freed slot, so that linear probing does not stop early.
         for (int next = (hole + 1) & mask; revisions[next] != 0; next = (next + 1) & mask) {
             int home = (int) hashes[next] & mask;
             if (((next - home) & mask) >= ((next - hole) & mask)) {

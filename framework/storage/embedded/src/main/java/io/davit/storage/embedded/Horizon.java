@@ -1,6 +1,6 @@
 package io.davit.storage.embedded;
 
-/** Which revisions can be read: those after {@code compacted}, up to {@code visible}. */
+/** The range of readable revisions: after {@code compacted}, up to and including {@code visible}. */
 final class Horizon {
 
     volatile long visible;

@@ -12,10 +12,10 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * RocksDB's write-ahead log, looked at for where it is damaged: the database only tells how far it could read.
+ * Scans RocksDB's write-ahead log to locate corruption, because RocksDB reports only how far it could read.
  *
- * <p>A file is made of blocks, a block of records, each with a masked checksum, a length and a type; in a file that is used again also with the
- * file's number, by which new records are told from old ones.
+ * <p>A log file consists of blocks of records, each with a masked checksum, a length and a type. In a recycled file,
+ * records also carry the file number, which distinguishes new records from old ones.
  *
  * @see <a href="https://github.com/facebook/rocksdb/wiki/Write-Ahead-Log-File-Format">Write-ahead log file format</a>
  */
@@ -30,17 +30,17 @@ final class LogFiles {
     private LogFiles() {}
 
     private enum End {
-        /** Nothing but zeros follows. */
+        /** Only zeros follow the last valid record. */
         CLEAN,
 
-        /** What follows may be damaged, or what the file held before. */
+        /** The remaining bytes are either corrupt or left over from the file's previous use. */
         DOUBTFUL,
 
-        /** It goes on after something that cannot be read. */
+        /** Valid records follow an unreadable one. */
         DAMAGED
     }
 
-    /** The file where reading ends too early; null when there is no file. */
+    /** Returns the log file in which reading stops early, or null if there are no log files. */
     static @Nullable Path damaged(Path database) throws IOException {
         List<Path> logs;
         try (Stream<Path> files = Files.list(database)) {
@@ -83,7 +83,7 @@ final class LogFiles {
         return clean ? End.CLEAN : End.DOUBTFUL;
     }
 
-    /** Where the record ends that begins here; 0 when there is no whole one of this file. */
+    /** Returns the end of the record that starts at {@code from}, or 0 if there is no complete record of this file. */
     private static int next(ByteBuffer bytes, int from, int number) {
         int left = BLOCK - from % BLOCK;
         int at = left < HEADER ? from + left : from;

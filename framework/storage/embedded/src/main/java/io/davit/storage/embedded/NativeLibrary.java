@@ -14,10 +14,10 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.util.Environment;
 
 /**
- * Loads RocksDB's native library, and leaves no copy of it behind.
+ * Loads RocksDB's native library without leaving a temporary file behind.
  *
- * <p>RocksDB unpacks 17 MB into a new temporary file each time, which a process that is killed never removes. Where the system allows (Linux), the
- * file is removed as soon as it is loaded: it stays mapped.
+ * <p>RocksDB extracts 17 MB to a new temporary file on every start, which a killed process never deletes. On Linux,
+ * this class deletes the file right after loading it; the library stays mapped.
  */
 public final class NativeLibrary {
 
@@ -27,9 +27,10 @@ public final class NativeLibrary {
     private NativeLibrary() {}
 
     /**
-     * Unpacks the library of this machine once, for starts with this directory on {@code java.library.path}: they then load it as it is.
+     * Extracts this platform's library once, so that processes with this directory on {@code java.library.path} load it
+     * directly.
      *
-     * @throws StoreException when it cannot be written
+     * @throws StoreException if it cannot be written
      */
     public static void unpackInto(Path directory) {
         String packed = Environment.getJniLibraryFileName("rocksdb");

@@ -9,12 +9,12 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * What is known to be on disk, kept beside the database in a memory-mapped file: the newest acknowledged revision, and how far the
- * database's own table of contents reaches.
+ * A memory-mapped file next to the database that records what is known to be durable: the latest acknowledged revision,
+ * and the position of RocksDB's manifest.
  *
- * <p>It is set after the disk has what it says, so it never claims too much. It need not be synced itself: it survives the end of the process, and
- * after a power failure it only claims less. A database that comes back with less than the mark says has lost acknowledged writes: the mark
- * finds damage that looks like an unfinished last write, as a truncated log does.
+ * <p>It is updated only after the data is on disk, so it is never ahead of the database. It needs no sync: it survives
+ * a process crash, and after a power failure it is merely behind. A database that is behind the marker has lost
+ * acknowledged writes. This detects corruption that looks like an incomplete last write, such as a truncated log.
  */
 final class NewestMark implements AutoCloseable {
 
@@ -29,7 +29,7 @@ final class NewestMark implements AutoCloseable {
         this.mapped = mapped;
     }
 
-    /** Makes the file, on disk when this returns. */
+    /** Creates the file and syncs it to disk. */
     static void create(Path file, long revision) throws IOException {
         try (FileChannel channel = FileChannel.open(
                 file, StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING)) {
@@ -38,7 +38,9 @@ final class NewestMark implements AutoCloseable {
         }
     }
 
-    /** @throws DamagedException when it is not whole */
+    /**
+     * @throws DamagedException if the file is truncated or corrupt
+     */
     static NewestMark open(Path file) throws IOException {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
             if (channel.size() != SIZE) {

@@ -20,7 +20,7 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 
-/** Answers reads from the rows, as of a revision. */
+/** Reads entries from the database at a given revision. */
 final class Reader {
 
     /* A key's other versions lie beside each other: stepping over a few is cheaper than seeking. */
@@ -38,7 +38,7 @@ final class Reader {
         return newest(at -> read(key, at));
     }
 
-    /** The entry in exactly this row, whatever the horizon. */
+    /** Returns the entry in exactly this row, without checking that its revision is readable. */
     Optional<Entry> version(byte[] versionKey) {
         return rocks.use(db -> {
             byte[] value = db.get(versionKey);
@@ -48,7 +48,7 @@ final class Reader {
         });
     }
 
-    /** Finds the newest version of every key that exists, whatever the horizon. */
+    /** Fills the index with the latest revision of every live key, without checking that it is readable. */
     void heads(Heads heads) {
         byte[] start = {Rows.VERSION};
         byte[] kind = new byte[1];
@@ -84,7 +84,7 @@ final class Reader {
         });
     }
 
-    /** The newest version of the key that is not newer than {@code at}, whatever the horizon. */
+    /** Returns the key's latest version at or before {@code at}, without checking that this revision is readable. */
     Optional<Entry> read(String key, long at) {
         byte[] from = Rows.versionKey(key, at);
         return rocks.iterate(rows -> {
@@ -138,7 +138,7 @@ final class Reader {
         return new Page(entries, at, remaining > 0, remaining);
     }
 
-    /** Hands over the entries up to the limit, and returns how many follow. */
+    /** Passes up to {@code limit} entries to the consumer, and returns the number of remaining keys. */
     private long each(String prefix, @Nullable String after, int limit, long at, Consumer<Entry> to) {
         byte[] start = Rows.versionsOf(prefix);
         byte[] from = after != null && KeyOrder.BY_UTF8_BYTES.compare(after, prefix) >= 0
@@ -174,7 +174,7 @@ final class Reader {
         });
     }
 
-    /** Goes on to the first version of the same key that is not newer than {@code at}, or else to the next key. */
+    /** Advances to the first version of the same key at or before {@code at}, or else to the next key. */
     private static void skip(RocksIterator rows, byte[] row, long at) {
         for (int step = 0; step < STEPS; step++) {
             rows.next();

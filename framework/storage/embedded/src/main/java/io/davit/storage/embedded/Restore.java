@@ -10,10 +10,11 @@ import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 
 /**
- * Puts a copy in the place of a store. The copy is opened before anything is replaced; what was there is moved to {@code replaced-1} and so on.
+ * Replaces a store with a snapshot. The snapshot is opened first to verify it; the previous database is moved to {@code
+ * replaced-N}.
  *
- * <p>Revisions go on {@linkplain Salvage#LEAP far} behind those of the copy, so that no client takes a new object for one that it has seen under the
- * same revision.
+ * <p>The revision is {@linkplain Salvage#LEAP advanced} far beyond the snapshot's, so that no client sees a known
+ * revision reused for a different object.
  */
 final class Restore {
 
@@ -41,8 +42,8 @@ final class Restore {
         try {
             long revision = prepare(prepared);
             Path replaced = Files.exists(directory.database()) ? setAside() : null;
-            // A crash in between leaves a mark without its database, which is refused as damaged, and never an empty
-            // store.
+            // A crash in between leaves a marker without a database, which is reported as corruption and never opened
+            // as an empty store.
             Files.move(prepared.resolve("db"), directory.database(), StandardCopyOption.ATOMIC_MOVE);
             Files.move(
                     prepared.resolve("newest"),
@@ -74,7 +75,7 @@ final class Restore {
         return revision;
     }
 
-    /** As a store that can be put back. */
+    /** Moves the current store aside, in a form that can be restored. */
     private @Nullable Path setAside() throws IOException {
         Path replaced = DatabaseFiles.numbered(directory.path(), "replaced");
         Files.copy(directory.path().resolve("format"), replaced.resolve("format"));

@@ -27,10 +27,12 @@ import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 
 /**
- * An open RocksDB. Whoever uses it keeps it from being closed meanwhile: using a closed one would end the process.
+ * An open RocksDB database. It cannot be closed while it is in use, because using a closed database would crash the
+ * JVM.
  *
- * <p>The write-ahead log's files are reused, so that a sync need not also write the file's new size. Their old content then looks like a
- * damaged tail, and recovery has to stop at it; that nothing acknowledged is behind it, {@link NewestMark} tells.
+ * <p>Write-ahead log files are recycled, so that a sync does not have to update the file size. Their old content looks
+ * like a corrupt tail, at which recovery must stop. {@link NewestMark} verifies that no acknowledged write lies beyond
+ * it.
  */
 final class Rocks implements AutoCloseable {
 
@@ -72,7 +74,7 @@ final class Rocks implements AutoCloseable {
                 .setMaxWriteBufferNumber(BUFFERS)
                 .setRecycleLogFileNum(3)
                 .setWalRecoveryMode(WALRecoveryMode.PointInTimeRecovery)
-                // A log that turns out to be damaged stays as it is found.
+                // Leaves a corrupt log unmodified.
                 .setAvoidFlushDuringRecovery(true)
                 .setBestEffortsRecovery(whatIsLeft)
                 .setCompressionType(CompressionType.LZ4_COMPRESSION)
@@ -94,7 +96,10 @@ final class Rocks implements AutoCloseable {
         return new Rocks(directory, create, false, disk(directory));
     }
 
-    /** Opens a database of which files are missing as it was when it needed only those that are there. Its log is lost. */
+    /**
+     * Opens a database with missing files at the latest state that the remaining files support. The write-ahead log is
+     * lost.
+     */
     static Rocks openWhatIsLeft(Path directory) throws RocksDBException {
         return new Rocks(directory, false, true, disk(directory));
     }
@@ -103,12 +108,12 @@ final class Rocks implements AutoCloseable {
         try {
             return Files.getFileStore(directory).getTotalSpace();
         } catch (IOException e) {
-            // then opening the database fails too, and says why
+            // Opening the database will fail too, and report the cause.
             return 0;
         }
     }
 
-    /** What may be done with an open database. */
+    /** An operation on the open database. */
     @FunctionalInterface
     interface Use<T> {
         T apply(RocksDB db) throws RocksDBException;
@@ -128,7 +133,7 @@ final class Rocks implements AutoCloseable {
         }
     }
 
-    /** Reads through an iterator, which shows one state. */
+    /** Reads with an iterator over a consistent view. */
     <T> T iterate(Function<RocksIterator, T> read) {
         return use(db -> {
             try (RocksIterator rows = db.newIterator()) {
@@ -139,7 +144,7 @@ final class Rocks implements AutoCloseable {
         });
     }
 
-    /** Reads a lot, once, so it does not push everything else out of the cache. */
+    /** Reads with an iterator that does not fill the block cache, for large one-time scans. */
     <T> T scan(Function<RocksIterator, T> read) {
         return use(db -> {
             try (ReadOptions once = new ReadOptions().setFillCache(false).setReadaheadSize(1 << 20);
@@ -151,7 +156,7 @@ final class Rocks implements AutoCloseable {
         });
     }
 
-    /** Reads one state, with gets and iterators. */
+    /** Reads from a consistent snapshot, with both gets and iterators. */
     <T> T snapshot(Use2<T> read) {
         return use(db -> {
             Snapshot snapshot = db.getSnapshot();
@@ -166,18 +171,18 @@ final class Rocks implements AutoCloseable {
         });
     }
 
-    /** What may be done with a snapshot. */
+    /** An operation on a snapshot. */
     @FunctionalInterface
     interface Use2<T> {
         T apply(RocksDB db, ReadOptions at, RocksIterator rows) throws RocksDBException;
     }
 
-    /** Writes and waits until the disk has it. */
+    /** Writes the batch and syncs it to disk. */
     void writeDurably(WriteBatch batch) throws RocksDBException {
         db.write(durable, batch);
     }
 
-    /** Writes without waiting for the disk; it gets there before, or with, the next durable write. */
+    /** Writes the batch without a sync. It becomes durable no later than the next synced write. */
     void writeLazily(WriteBatch batch) {
         use(db -> {
             db.write(lazy, batch);
@@ -185,12 +190,12 @@ final class Rocks implements AutoCloseable {
         });
     }
 
-    /** As {@link #writeDurably}, for one row. */
+    /** Like {@link #writeDurably}, for a single row. */
     void putDurably(byte[] key, byte[] value) throws RocksDBException {
         db.put(durable, key, value);
     }
 
-    /** As {@link #writeLazily}, for one row. */
+    /** Like {@link #writeLazily}, for a single row. */
     void putLazily(byte[] key, byte[] value) {
         use(db -> {
             db.put(lazy, key, value);
@@ -198,14 +203,17 @@ final class Rocks implements AutoCloseable {
         });
     }
 
-    /** Lets what was read from the log be written into a table, beside everything else, so that the next start need not read it again. */
+    /** Flushes the recovered log to an SST file in the background, so that the next start need not replay it. */
     void flushSoon() throws RocksDBException {
         try (FlushOptions soon = new FlushOptions().setWaitForFlush(false).setAllowWriteStall(true)) {
             db.flush(soon);
         }
     }
 
-    /** Gives the space of removed rows back now, and not when their tables come to be merged some day, if there is room to merge them. A close ends it. */
+    /**
+     * Runs a RocksDB compaction to reclaim the space of deleted rows now, if the disk has room for it. Closing the
+     * database cancels it.
+     */
     void reclaim() {
         use(db -> {
             try {
@@ -219,7 +227,7 @@ final class Rocks implements AutoCloseable {
         });
     }
 
-    /** Changes whenever the table of contents may have. */
+    /** Returns a number that changes whenever the manifest may have changed. */
     long generation() throws RocksDBException {
         return db.getLongProperty("rocksdb.current-super-version-number");
     }
@@ -234,14 +242,15 @@ final class Rocks implements AutoCloseable {
         return Contents.NONE;
     }
 
-    /** How much of what is accepted is only in memory at most, beside a log that is to be begun. */
+    /** Returns an upper bound on the bytes needed to flush the memtables and start a new log file. */
     long unwritten() {
         return (BUFFERS + 1) * buffer;
     }
 
     /**
-     * How much a merge of tables may write before it removes what it has merged. Merges are limited, except for the newest tables, which are merged all
-     * at once with those below them; they pile up when merging is slower than writing.
+     * Returns an upper bound on the bytes that a RocksDB compaction writes before it deletes its inputs. Compactions
+     * are limited in size, except that all level 0 files are compacted at once with the next level, and these
+     * accumulate if compaction is slower than writing.
      */
     long mostMerged() {
         long newest = 0;
@@ -254,7 +263,7 @@ final class Rocks implements AutoCloseable {
         return Math.max(MERGE * buffer, newest);
     }
 
-    /** The size of all tables that are complete. */
+    /** Returns the total size of all completed SST files. */
     long tables() throws RocksDBException {
         return db.getLongProperty("rocksdb.total-sst-files-size");
     }

@@ -12,17 +12,18 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a revisioned key space becomes rows of one ordered byte map. This is format 1; a change of it needs a new number.
+ * Encodes the multi-version key space as rows of one ordered byte map. This is format 1; any change needs a new format
+ * number.
  *
  * <pre>
- * 'l' revision                        → kind, previous revision, create revision, key     one per write: the log
- * 'm' name                            → number                                            how far the past is gone
+ * 'l' revision                        → kind, previous revision, create revision, key     one per write: the change log
+ * 'm' name                            → number                                            the compacted revision
  * 'm' 'r'                             → any bytes                                         see {@link EmbeddedStore#remember}
  * 'v' key, 0 0, inverted revision     → kind, create revision, value                      one per write: the versions of a key
  * </pre>
  *
- * Numbers have 8 bytes, big-endian. In {@code v} rows a zero byte of the key is written as 0 1, so that the end of a key sorts before
- * every longer key, and the revision is inverted, so that a key's newest version comes first.
+ * Numbers are 8 bytes, big-endian. In {@code v} rows, a zero byte in the key is escaped as 0 1, so that a key sorts
+ * before every longer key, and the revision is inverted, so that a key's latest version sorts first.
  */
 final class Rows {
 
@@ -36,7 +37,7 @@ final class Rows {
     static final byte[] COMPACTED = {META, 'c'};
     static final byte[] SWEPT = {META, 's'};
 
-    /** Not a number: what the store's keeper wants back. */
+    /** The row for {@link EmbeddedStore#remember}, whose value is not a number. */
     static final byte[] REMEMBERED = {META, 'r'};
 
     private static final int NUMBER = Long.BYTES;
@@ -47,7 +48,7 @@ final class Rows {
 
     private Rows() {}
 
-    /** @param key which key was written, and {@code previous}, the revision before, or 0 when it did not exist */
+    /** A change log entry. {@code previous} is the key's previous revision, or 0 if the key did not exist. */
     record Logged(long revision, boolean present, long previous, long created, String key) {}
 
     /** @param entry null when it is a deletion */
@@ -67,7 +68,7 @@ final class Rows {
         return ByteBuffer.wrap(row).getLong(1);
     }
 
-    /** Its numbers are still to be {@linkplain #number filled in}. */
+    /** Encodes a log value whose revisions are {@linkplain #number filled in} later. */
     static byte[] logValue(boolean present, String key) {
         byte[] name = utf8(key);
         return ByteBuffer.allocate(1 + 2 * NUMBER + name.length)
@@ -93,7 +94,7 @@ final class Rows {
 
     // The versions
 
-    /** What all rows of keys with this prefix start with. */
+    /** Returns the common prefix of the rows of all keys with this prefix. */
     static byte[] versionsOf(String prefix) {
         byte[] key = utf8(prefix);
         byte[] row = new byte[1 + key.length + zeros(key)];
@@ -102,7 +103,7 @@ final class Rows {
         return row;
     }
 
-    /** The row of a key's version; sorted after all newer ones and before all older ones. */
+    /** Returns the row key of a version, which sorts after all newer versions and before all older ones. */
     static byte[] versionKey(String key, long revision) {
         byte[] start = versionsOf(key);
         return ByteBuffer.allocate(start.length + END + NUMBER)
@@ -112,20 +113,20 @@ final class Rows {
                 .array();
     }
 
-    /** The same row's neighbour for another revision. */
+    /** Returns the row key for the same key at another revision. */
     static byte[] versionKey(byte[] row, long revision) {
         byte[] other = row.clone();
         ByteBuffer.wrap(other).putLong(row.length - NUMBER, ~revision);
         return other;
     }
 
-    /** After every version of the key, before the next key. */
+    /** Returns a row key that sorts after every version of the key, and before the next key. */
     static byte[] pastVersionsOf(String key) {
         byte[] last = versionKey(key, 0);
         return Arrays.copyOf(last, last.length + 1);
     }
 
-    /** After every version of this row's key, before the next key. */
+    /** Returns a row key that sorts after every version of this row's key, and before the next key. */
     static byte[] pastVersionsOf(byte[] row) {
         return Arrays.copyOf(versionKey(row, 0), row.length + 1);
     }
@@ -143,7 +144,7 @@ final class Rows {
         return row.length >= start.length && Arrays.equals(row, 0, start.length, start, 0, start.length);
     }
 
-    /** Its create revision is still to be {@linkplain #create filled in}. */
+    /** Encodes a version whose create revision is {@linkplain #create filled in} later. */
     static byte[] versionValue(byte @Nullable [] value) {
         if (value == null) {
             return new byte[] {DELETED};

@@ -9,14 +9,15 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
 
 /**
- * Makes a damaged store whole again, up to the last revision up to which nothing is missing.
+ * Recovers a corrupt store up to the last revision with complete data.
  *
- * <p>The database is kept as it was in {@code damaged-1} and so on; its tables are linked, which takes no space. Revisions go on {@linkplain #LEAP far}
- * behind the lost ones, so that no client takes a new object for one that it has seen under the same revision.
+ * <p>The original database is preserved in {@code damaged-N}; its SST files are hard-linked and take no extra space.
+ * The revision is {@linkplain #LEAP advanced} far beyond the lost ones, so that no client sees a known revision reused
+ * for a different object.
  */
 final class Salvage {
 
-    /** More revisions than anybody can have seen that are not known here. */
+    /** The revision increment, chosen to exceed any number of lost revisions that clients may have seen. */
     static final long LEAP = 1_000_000_000;
 
     private static final int STEP = 10_000;
@@ -27,7 +28,7 @@ final class Salvage {
         this.directory = directory;
     }
 
-    /** What was done, in one line. */
+    /** Recovers the store, and returns a one-line summary. */
     static String of(Path path) {
         try (DataDirectory directory = DataDirectory.take(path)) {
             return new Salvage(directory).run();
@@ -61,7 +62,7 @@ final class Salvage {
                 + ". The damaged files are kept in " + kept;
     }
 
-    /** Lets revisions go on behind this one, by {@link #LEAP}; watches from before it start anew. */
+    /** Advances the revision by {@link #LEAP}, which forces existing watch clients to relist. */
     static void leap(Rocks rocks, long revision) throws RocksDBException {
         rocks.putDurably(Rows.COMPACTED, Rows.number(revision + LEAP));
     }
@@ -74,7 +75,10 @@ final class Salvage {
         }
     }
 
-    /** When the table of contents or a table is gone, what is left may still be the whole of an earlier moment. */
+    /**
+     * Opens the database. If the manifest or an SST file is missing, the remaining files may still hold a complete
+     * earlier state.
+     */
     private Rocks open() throws RocksDBException {
         try {
             return Rocks.open(directory.database(), false);

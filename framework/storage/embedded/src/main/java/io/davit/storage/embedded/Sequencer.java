@@ -21,11 +21,13 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
 
 /**
- * Where writes take turns. Whoever has the turn, mostly one thread of its own, takes all writes that wait, decides each against the newest state, commits them
- * with one sync, shows them to readers and watches, and then acknowledges them. While it waits for the disk, the next ones gather.
+ * Serializes writes and commits them in groups. One thread at a time, usually a dedicated one, takes all pending
+ * writes, checks each against the latest state, commits them with one sync, publishes them to readers and watches, and
+ * acknowledges them. New writes queue up during the sync.
  *
- * <p>When a commit fails, it is unknown what of it is on disk. Nothing of it is shown or acknowledged, and no further write is taken; unless the
- * disk was full: the database then refuses by itself, and goes on by itself without that commit once there is room.
+ * <p>If a commit fails, its state on disk is unknown: none of it is published or acknowledged, and all further writes
+ * are rejected. A full disk is the exception: RocksDB then rejects writes itself, and resumes without that commit once
+ * space is available.
  */
 final class Sequencer implements AutoCloseable {
 
@@ -57,13 +59,13 @@ final class Sequencer implements AutoCloseable {
         void durably(WriteBatch rows) throws RocksDBException;
     }
 
-    /** Is told of what has become durable. */
+    /** Is notified after writes have become durable. */
     @FunctionalInterface
     interface Reached {
         void revision(long revision) throws RocksDBException;
     }
 
-    /** Says why there is not enough room for further writes; null when there is. */
+    /** Returns the reason why there is not enough disk space for further writes, or null if there is enough. */
     @FunctionalInterface
     interface Space {
         @Nullable
@@ -106,7 +108,7 @@ final class Sequencer implements AutoCloseable {
         if (idle && !waiting.isEmpty()) {
             LockSupport.unpark(thread);
         }
-        // The thread may have ended between the question and the queueing; then nobody else would answer.
+        // The thread may have exited between the check and the enqueue, and then nothing would complete the write.
         if (refusal != null) {
             refuseWaiting();
         }
@@ -125,7 +127,7 @@ final class Sequencer implements AutoCloseable {
         }
     }
 
-    /** Refuses all writes that are not under way; returns when none is. */
+    /** Rejects all writes that have not started, and waits for those in progress. */
     @Override
     public void close() {
         refuse(Rocks.closedException());
@@ -215,7 +217,7 @@ final class Sequencer implements AutoCloseable {
         }
     }
 
-    /** Without room only deletions, which make some. */
+    /** Returns the writes that may proceed: if disk space is low, only deletions, which free space. */
     private List<Write> possible(List<Write> writes) {
         StoreException shortage = space.shortage();
         if (shortage == null) {
@@ -310,7 +312,7 @@ final class Sequencer implements AutoCloseable {
         return new Outcome.Committed(change.revision());
     }
 
-    /** The key's newest state, of this batch or of the database. */
+    /** Returns the key's latest entry, from this batch or from the database. */
     private @Nullable Entry read(Write write, long head) {
         Change pending = batch.get(write.key);
         if (pending != null) {

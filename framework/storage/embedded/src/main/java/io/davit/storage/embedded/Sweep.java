@@ -6,11 +6,11 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
 
 /**
- * Removes the rows that compaction has made unreachable.
+ * Deletes the rows that compaction has made unreachable.
  *
- * <p>A write makes the version before it unreachable from its own revision on, and a deletion itself too. So everything that is to be removed can be
- * read off the log, without looking at the other versions. Each step removes its part of the log with it, so a sweep that was interrupted goes
- * on where it stopped.
+ * <p>A write supersedes the key's previous version, and a deletion also makes its own tombstone obsolete, so the change
+ * log alone identifies all rows to delete. Each step also deletes its part of the log, so an interrupted sweep resumes
+ * where it stopped.
  */
 final class Sweep {
 
@@ -22,7 +22,7 @@ final class Sweep {
         this.rocks = rocks;
     }
 
-    /** Sweeps up to and including this revision, which readers already consider gone. */
+    /** Sweeps up to and including this revision, which readers already treat as compacted. */
     void upTo(long revision) {
         long swept = rocks.use(db -> Rows.number(db.get(Rows.SWEPT)));
         while (swept < revision) {

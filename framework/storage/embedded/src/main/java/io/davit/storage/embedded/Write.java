@@ -7,8 +7,8 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A write that waits for its turn, and the thread that waits for its outcome. Its rows are made by the writer's thread as far as
- * possible, because the sequencer's time is everybody's.
+ * A queued write whose caller waits for the outcome. The caller's thread encodes as much as possible, because the
+ * sequencer is shared by all writes.
  */
 final class Write {
 
@@ -16,7 +16,7 @@ final class Write {
     final long expected;
     final byte @Nullable [] value;
 
-    /** What the key had at {@link #expected}; null when it had nothing then, or not that revision. */
+    /** The key's entry at revision {@link #expected}; null if the key has no such version. */
     final @Nullable Entry previous;
 
     final byte[] versionKey;
@@ -59,7 +59,7 @@ final class Write {
         LockSupport.unpark(writer);
     }
 
-    /** Waits even when interrupted: a write that has been handed in may happen, and its outcome must be known. */
+    /** Waits uninterruptibly, because a submitted write may be committed and the caller must learn its outcome. */
     Outcome await() {
         boolean interrupted = false;
         while (outcome == null && failure == null) {

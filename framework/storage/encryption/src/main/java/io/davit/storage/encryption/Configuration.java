@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Which providers the values of a resource have.
+ * The encryption providers of each resource.
  *
- * @param providers by resource; {@code *} stands for every resource of a group, or for all groups
+ * @param providers the providers by resource; {@code *} matches every resource of a group, or every group
  */
 record Configuration(Map<GroupResource, List<Provider>> providers) {
 
@@ -17,7 +17,10 @@ record Configuration(Map<GroupResource, List<Provider>> providers) {
     static final GroupResource EVERYTHING = new GroupResource(ANY, ANY);
     static final List<Provider> PLAIN = List.of(Identity.PROVIDER);
 
-    /** The first one writes, all read. What is not configured is not encrypted. */
+    /**
+     * Returns the providers of a resource: the first one encrypts, and all can decrypt. Resources that are not
+     * configured are not encrypted.
+     */
     List<Provider> of(GroupResource resource) {
         List<Provider> own = providers.get(resource);
         List<Provider> ofGroup = own == null ? providers.get(new GroupResource(resource.group(), ANY)) : own;

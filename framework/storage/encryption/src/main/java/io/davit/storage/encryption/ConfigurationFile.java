@@ -22,7 +22,7 @@ import tools.jackson.core.TokenStreamLocation;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.dataformat.yaml.YAMLMapper;
 
-/** Reads an EncryptionConfiguration. Messages never repeat a text that could be a key. */
+/** Parses an EncryptionConfiguration. Error messages never quote a value that could be a key. */
 final class ConfigurationFile {
 
     private static final char MARK = '\uFEFF';
@@ -32,7 +32,9 @@ final class ConfigurationFile {
 
     private ConfigurationFile() {}
 
-    /** @throws StoreException when anything is wrong */
+    /**
+     * @throws StoreException if the configuration is invalid
+     */
     static Configuration parse(Path file, byte[] content) {
         FieldErrors errors = new FieldErrors();
         Section root = new Section(tree(file, content), FieldPath.root(), errors);
@@ -77,7 +79,9 @@ final class ConfigurationFile {
         return sections;
     }
 
-    /** The parser's own message, and so its exception, may repeat a line with a key. */
+    /**
+     * Parses the file without propagating the parser's exception, whose message may quote a line that contains a key.
+     */
     @SuppressWarnings("UnusedException")
     private static JsonNode tree(Path file, byte[] content) {
         try {
@@ -92,7 +96,7 @@ final class ConfigurationFile {
         }
     }
 
-    /** Editors save text in UTF-8, or in UTF-16 with a byte-order mark. */
+    /** Decodes the file as UTF-8, or as UTF-16 if it has a byte order mark. */
     private static String text(Path file, byte[] content) {
         int first = content.length < 2 ? 0 : (content[0] & 0xff) << 8 | (content[1] & 0xff);
         Charset encoding = first == 0xFEFF || first == 0xFFFE ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;

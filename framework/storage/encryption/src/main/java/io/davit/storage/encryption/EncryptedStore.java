@@ -23,15 +23,16 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A store whose values are encrypted in the store below it: by the first provider, and readable by all. Copies of the store hold them as they are kept.
+ * A store that encrypts values before writing them to the underlying store. The first provider encrypts, and all
+ * providers can decrypt. Checkpoints contain the encrypted values.
  *
- * <p>A value that cannot be read harms no other: its entry says why.
+ * <p>A value that cannot be decrypted affects no other value; its entry carries the cause.
  */
 final class EncryptedStore extends ForwardingStore {
 
     private static final byte[] ENCRYPTED = "k8s:enc:".getBytes(StandardCharsets.US_ASCII);
 
-    /** How many colons end what a value says of its provider: {@code k8s:enc:aesgcm:v1:key1:}. */
+    /** The number of colons in a value's provider prefix, as in {@code k8s:enc:aesgcm:v1:key1:}. */
     private static final int COLONS = 5;
 
     private static final int LONGEST_SHOWN = 200;
@@ -40,8 +41,8 @@ final class EncryptedStore extends ForwardingStore {
     private final Function<GroupResource, Supplier<List<Provider>>> ofResource;
 
     /**
-     * @param providers at the present time, for values of no resource
-     * @param ofResource the same for the objects of a resource
+     * @param providers supplies the current providers for values that belong to no resource
+     * @param ofResource supplies the current providers for the objects of a resource
      */
     EncryptedStore(
             Store store,
@@ -163,7 +164,7 @@ final class EncryptedStore extends ForwardingStore {
         return stored.length >= prefix.length && Arrays.equals(stored, 0, prefix.length, prefix, 0, prefix.length);
     }
 
-    /** The provider and the name of the key, which are no secrets. */
+    /** Returns the provider and key name from a value's prefix. Neither is secret. */
     private static String writer(byte[] stored) {
         int end = 0;
         for (int colons = 0; colons < COLONS && end < stored.length && end < LONGEST_SHOWN; end++) {

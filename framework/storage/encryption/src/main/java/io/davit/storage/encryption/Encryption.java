@@ -12,17 +12,18 @@ import java.time.Duration;
 import java.util.Arrays;
 
 /**
- * Encryption at rest as a file says that kube-apiserver takes with {@code --encryption-provider-config}. It is read again when it changes; while it is wrong, the
- * configuration before it goes on.
+ * Encryption at rest, configured by the same file as kube-apiserver's {@code --encryption-provider-config}. The file is
+ * reloaded when it changes; while it is invalid, the previous configuration stays in effect.
  *
- * @see <a href="https://kubernetes.io/docs/tasks/administer-cluster/encrypt-data/">Encrypting confidential data at rest</a>
+ * @see <a href="https://kubernetes.io/docs/tasks/administer-cluster/encrypt-data/">Encrypting confidential data at
+ *     rest</a>
  */
 public final class Encryption implements AutoCloseable {
 
     private static final Logger LOG = System.getLogger(Encryption.class.getName());
     private static final Duration EVERY = Duration.ofSeconds(1);
 
-    /** How long who has just asked for a provider may use it. */
+    /** How long replaced providers stay open for calls that are in progress. */
     private static final Duration LAST_USES = Duration.ofSeconds(30);
 
     private final Path file;
@@ -38,9 +39,9 @@ public final class Encryption implements AutoCloseable {
     }
 
     /**
-     * Reads the file, and follows it until this is closed.
+     * Loads the file, and reloads it on changes until this is closed.
      *
-     * @throws StoreException saying what is wrong with the file, without any key
+     * @throws StoreException if the file is invalid; the message never contains a key
      */
     public static Encryption of(Path file) {
         Encryption encryption = new Encryption(file);
@@ -48,12 +49,15 @@ public final class Encryption implements AutoCloseable {
         return encryption;
     }
 
-    /** The store with encrypted values. What is in it already is read as before where the configuration allows it. */
+    /**
+     * Wraps a store so that its values are encrypted. Existing values remain readable if the configuration has a
+     * provider for them.
+     */
     public Store over(Store store) {
         return new EncryptedStore(store, () -> Configuration.PLAIN, resource -> () -> configuration.of(resource));
     }
 
-    /** Stops to follow the file. The stores go with it: what they keep cannot be read any more. */
+    /** Stops reloading the file. The wrapped stores can no longer decrypt their values afterwards. */
     @Override
     public void close() {
         follower.interrupt();
@@ -82,7 +86,7 @@ public final class Encryption implements AutoCloseable {
                 Thread.ofVirtual().name("close-encryption").start(() -> retire(before));
             }
         } catch (StoreException e) {
-            // one that is just being replaced comes again; a wrong one is told of once
+            // An unreadable file is probably being replaced, so it is retried. An invalid one is logged once.
             if (!(e.getCause() instanceof IOException)) {
                 LOG.log(Level.WARNING, "{0}. What was read before goes on", e.getMessage());
             }

@@ -28,7 +28,7 @@ final class ProviderReader {
 
     private final Set<String> kmsNames = new HashSet<>();
 
-    /** One for each key, in the order of the file. */
+    /** Returns one provider per key, in file order. */
     List<Provider> all(List<Section> entries) {
         List<Provider> all = new ArrayList<>();
         entries.forEach(each -> all.addAll(read(each)));
@@ -73,7 +73,7 @@ final class ProviderReader {
         return all;
     }
 
-    /** Empty when it is wrong. */
+    /** Returns the decoded key, or an empty array if it is invalid. */
     private static byte[] secret(Section key, Algorithm algorithm) {
         String text = key.requiredText("secret");
         if (text.isEmpty()) {

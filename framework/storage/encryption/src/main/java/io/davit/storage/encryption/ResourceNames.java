@@ -12,14 +12,14 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Names of resources in a configuration: {@code secrets}, {@code deployments.apps}, {@code *.apps} for a group, {@code *.} for the core group, {@code *.*}
- * for all.
+ * Parses the resource names of an EncryptionConfiguration: {@code secrets}, {@code deployments.apps}, {@code *.apps}
+ * for a group, {@code *.} for the core group, and {@code *.*} for all resources.
  */
 final class ResourceNames {
 
     private ResourceNames() {}
 
-    /** The field {@code resources} of a rule. */
+    /** Parses the {@code resources} field of a rule. */
     static List<GroupResource> read(Section rule) {
         FieldPath field = rule.at("resources");
         List<String> names = rule.texts("resources");
@@ -40,14 +40,14 @@ final class ResourceNames {
         return resources;
     }
 
-    /** The wildcards that cover a resource, the narrowest first. */
+    /** Returns the wildcards that match a resource, most specific first. */
     static List<GroupResource> wider(GroupResource resource) {
         return Stream.of(new GroupResource(resource.group(), Configuration.ANY), Configuration.EVERYTHING)
                 .filter(wider -> !wider.equals(resource))
                 .toList();
     }
 
-    /** As it is written in a configuration. */
+    /** Formats a resource as it is written in the configuration. */
     static String shown(GroupResource resource) {
         return resource.resource().equals(Configuration.ANY) ? "*." + resource.group() : resource.toString();
     }

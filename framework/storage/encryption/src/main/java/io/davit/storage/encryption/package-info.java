@@ -1,4 +1,4 @@
-/** Keeps the values of a store encrypted, as kube-apiserver's EncryptionConfiguration says. */
+/** Encryption at rest for a store, configured by kube-apiserver's EncryptionConfiguration. */
 @NullMarked
 package io.davit.storage.encryption;
 

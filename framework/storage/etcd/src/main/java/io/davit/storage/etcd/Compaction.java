@@ -9,7 +9,10 @@ import io.etcd.jetcd.api.CompactionRequest;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.RangeRequest;
 
-/** What etcd still keeps of the past. Others may compact, too, and etcd does not say how far: it is found out when a read is refused. */
+/**
+ * Tracks etcd's compacted revision. Other clients may compact too, and etcd does not report the revision, so it is
+ * discovered from rejected reads.
+ */
 final class Compaction {
 
     private final Members members;
@@ -24,12 +27,12 @@ final class Compaction {
         this.reached = reached;
     }
 
-    /** The revision up to which history is known to be gone. */
+    /** Returns the last known compacted revision. */
     long revision() {
         return revision;
     }
 
-    /** Asks etcd up to which revision history is gone. */
+    /** Determines the compacted revision by querying etcd. */
     synchronized long find() {
         long kept = Math.max(1, revision);
         if (!isKept(kept)) {
@@ -52,7 +55,9 @@ final class Compaction {
         return revision;
     }
 
-    /** @throws CompactedException when changes after this revision may be missing */
+    /**
+     * @throws CompactedException if changes after this revision may have been compacted
+     */
     void requireKept(long after) {
         if (after < revision || !isKept(after)) {
             throw new CompactedException(after, find());

@@ -20,16 +20,16 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compacts etcd regularly, by one of all servers that share it.
+ * Compacts etcd periodically, coordinating with the other servers that share it.
  *
- * <p>One key has what was the newest revision at some time. When that is long enough ago, the server that first replaces it compacts up to there. So it does not
- * matter how long any server runs.
+ * <p>A shared key records the latest revision at some time. Once that record is old enough, the first server to replace
+ * it compacts up to that revision. Compaction therefore does not depend on any server's uptime.
  */
 final class CompactionTurns implements AutoCloseable {
 
     private static final ByteString KEY = ByteString.copyFromUtf8("davit_compact_rev");
 
-    /** Keys for the same purpose: ours, and that of kube-apiservers. */
+    /** The keys with which Davit and kube-apiserver coordinate compaction. */
     static final Set<ByteString> KEYS = Set.of(KEY, ByteString.copyFromUtf8("compact_rev_key"));
 
     private static final Logger LOG = System.getLogger(CompactionTurns.class.getName());
@@ -91,10 +91,10 @@ final class CompactionTurns implements AutoCloseable {
         timer.shutdownNow();
     }
 
-    /** What the newest revision was at a time. */
+    /** The latest revision at a point in time. */
     private record Moment(long revision, Instant time) {
 
-        /** Null when it is missing, or nothing that this class has written. */
+        /** Parses the record; returns null if it is missing or was not written by this class. */
         static @Nullable Moment read(String text) {
             int space = text.indexOf(' ');
             try {
@@ -107,7 +107,7 @@ final class CompactionTurns implements AutoCloseable {
             }
         }
 
-        /** Clocks of servers differ a little; one that was far ahead must not stop compaction for good. */
+        /** Tolerates clock skew between servers: a record from far in the future must not block compaction forever. */
         boolean isWithin(Duration keep, Moment other) {
             return Duration.between(time, other.time).abs().compareTo(keep) < 0;
         }

@@ -10,13 +10,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where etcd is, and how to get in. The words are those of kube-apiserver's flags.
+ * The connection settings for etcd, named after kube-apiserver's flags.
  *
- * @param servers URLs of members of one cluster, such as {@code https://10.0.0.1:2379}
- * @param caFile certificates of the authorities that signed those of the servers; null for those that the JDK trusts
- * @param certFile the certificate to show; null for none
- * @param keyFile the key of that certificate
- * @param prefix what all keys start with
+ * @param servers the URLs of members of one cluster, such as {@code https://10.0.0.1:2379}
+ * @param caFile the CA bundle that verifies the servers; null for the JDK's trust store
+ * @param certFile the client certificate; null for none
+ * @param keyFile the private key of the client certificate
+ * @param prefix the prefix of all keys
  */
 public record EtcdOptions(
         List<URI> servers,
@@ -29,7 +29,9 @@ public record EtcdOptions(
 
     private static final int PORT = 2379;
 
-    /** @throws StoreException when they cannot be used together */
+    /**
+     * @throws StoreException if the settings are inconsistent
+     */
     public EtcdOptions {
         if (servers.isEmpty()) {
             throw new StoreException("--etcd-servers must be specified");
@@ -51,15 +53,15 @@ public record EtcdOptions(
         }
     }
 
-    /** With nothing but URLs. */
+    /** Creates options with the default prefix and no TLS files. */
     public static EtcdOptions at(URI... servers) {
         return new EtcdOptions(List.of(servers), null, null, null, DEFAULT_PREFIX);
     }
 
     /**
-     * A connection to each of the servers, made when it is first used.
+     * Creates a client that connects to each server lazily.
      *
-     * @throws StoreException when a certificate cannot be used
+     * @throws StoreException if a certificate cannot be used
      */
     public Members connect() {
         return Members.at(

@@ -20,10 +20,11 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The one watch of etcd that feeds all watches of this process. When its member fails, it goes on at another one, from where it was.
+ * The single etcd watch that feeds all watches in this process. If its member fails, it resumes on another member from
+ * the last revision.
  *
- * <p>etcd tells only of keys in the watched range. When somebody has seen a newer revision, such as in the answer to a read, and it does not come by itself,
- * the feed asks how far it is.
+ * <p>etcd sends events only for keys in the watched range. If a newer revision has been observed, such as in a read
+ * response, and no event for it arrives, this class requests a progress notification.
  */
 final class Feed implements AutoCloseable {
 
@@ -32,7 +33,7 @@ final class Feed implements AutoCloseable {
     private static final Duration SHORTEST_PAUSE = Duration.ofMillis(10);
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(1);
 
-    /** How long a member may owe a revision that others have shown. */
+    /** How long a member's watch may lag behind an observed revision. */
     private static final Duration MOST_LATE = Duration.ofSeconds(3);
 
     private final Members members;
@@ -45,24 +46,24 @@ final class Feed implements AutoCloseable {
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("davit-etcd-feed").factory());
 
-    /** The newest revision that anybody has seen. */
+    /** The highest revision observed in any response. */
     private final AtomicLong seen;
 
-    /** The revision that the timer sees to; 0 when it rests. */
+    /** The revision that the timer is waiting for; 0 if it is idle. */
     private final AtomicLong owed = new AtomicLong();
 
-    /** Held while changes are told, so that those of two connections do not mix. */
+    /** Held during delivery, so that events from two connections do not interleave. */
     private final Object telling = new Object();
 
     private volatile @Nullable Connection current;
     private volatile boolean closed;
 
-    /** Where changes go. */
+    /** Receives the changes. */
     interface Sink {
 
         void told(List<Change> changes, long reached);
 
-        /** Some changes will never be told: etcd has forgotten them. */
+        /** Called if etcd has compacted changes that were not delivered yet. */
         void lost();
     }
 
@@ -77,19 +78,24 @@ final class Feed implements AutoCloseable {
         this.sink = sink;
     }
 
-    /** @throws StoreException when etcd does not answer */
+    /**
+     * @throws StoreException if etcd does not respond
+     */
     void start() {
         connect(members.current());
     }
 
-    /** Somebody has seen this revision: it must come here, too. */
+    /** Records an observed revision, which the watch must reach. */
     void expect(long revision) {
         if (revision > reached.revision() && seen.getAndAccumulate(revision, Math::max) < revision) {
             seeTo(revision);
         }
     }
 
-    /** Tells of an own write without waiting for etcd to do so, unless other revisions lie before it. */
+    /**
+     * Delivers a write by this process without waiting for etcd's event, unless earlier revisions are still
+     * outstanding.
+     */
     void wrote(Change change) {
         if (change.revision() == reached.revision() + 1) {
             synchronized (telling) {
@@ -116,7 +122,7 @@ final class Feed implements AutoCloseable {
         }
         Connection now = current;
         boolean late = System.nanoTime() - since > MOST_LATE.toNanos();
-        // Whatever happens below, it looks again.
+        // The next check is scheduled even if the code below fails.
         Duration next = longer(pause);
         after(next, () -> insist(next, late ? System.nanoTime() : since));
         if (now != null && late) {
@@ -139,7 +145,7 @@ final class Feed implements AutoCloseable {
     private void reconnect(Duration pause) {
         Member member = members.current();
         try {
-            // etcd also goes on from the very revision of a compaction, but tells of no deletion there.
+            // etcd accepts a watch from exactly the compacted revision, but omits a deletion at that revision.
             compaction.requireKept(reached.revision());
             member = members.current();
             connect(member);
@@ -185,7 +191,7 @@ final class Feed implements AutoCloseable {
         }
     }
 
-    /** What one member tells, until it fails. */
+    /** The watch on one member, until it fails. */
     private final class Connection implements WatchStream.Listener {
 
         private @Nullable WatchStream stream;

@@ -8,9 +8,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which keys of etcd are the store's, and how each side names them: a key that starts with {@code ours} here starts with {@code theirs} there.
+ * Maps store keys to etcd keys by replacing the prefix {@code ours} with {@code theirs}.
  *
- * <p>The key {@code theirs} itself is no object's: a write to it moves the revision on.
+ * <p>The etcd key that equals {@code theirs} is a marker and holds no object. It is written only to advance the
+ * revision.
  */
 final class KeySpace {
 
@@ -29,7 +30,7 @@ final class KeySpace {
         this.length = mark.size();
     }
 
-    /** Keys from {@code begin} to before {@code end}. */
+    /** The keys from {@code begin}, inclusive, to {@code end}, exclusive. */
     record Range(ByteString begin, ByteString end) {
 
         boolean isEmpty() {
@@ -52,17 +53,19 @@ final class KeySpace {
         return ours + key.substring(length).toStringUtf8();
     }
 
-    /** All keys, and the mark. */
+    /** Returns the range of all store keys and the marker key. */
     Range all() {
         return new Range(mark, endOf(mark));
     }
 
-    /** All keys that are not the store's; etcd takes a zero byte for the end of all. */
+    /** Returns the ranges outside the store. In etcd, a range end of one zero byte means unbounded. */
     List<Range> others() {
         return List.of(new Range(ZERO, mark), new Range(endOf(mark), ZERO));
     }
 
-    /** @param after only keys greater than this one; null for all */
+    /**
+     * @param after only keys greater than this one are included; null for all keys
+     */
     Range below(String prefix, @Nullable String after) {
         ByteString first = ours.startsWith(prefix) ? mark : theirs(prefix);
         Range range = new Range(first.equals(mark) ? mark.concat(ZERO) : first, endOf(first));

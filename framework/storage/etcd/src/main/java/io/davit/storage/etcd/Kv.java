@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The store's words in those of etcd, and back. */
+/** Converts between the store's types and etcd's KV messages. */
 final class Kv {
 
     private final KeySpace keys;
@@ -33,12 +33,12 @@ final class Kv {
                 found.getModRevision());
     }
 
-    /** The entry that a read of one key has found. */
+    /** Returns the entry from the response to a single-key read. */
     Optional<Entry> first(RangeResponse found) {
         return found.getKvsList().stream().findFirst().map(this::entry);
     }
 
-    /** Without writes to the mark, which only move the revision on. */
+    /** Converts watch events, skipping writes to the marker key, which only advance the revision. */
     List<Change> changes(List<Event> events) {
         return events.stream()
                 .filter(event -> !event.getKv().getKey().equals(keys.mark()))
@@ -55,7 +55,10 @@ final class Kv {
                 event.hasPrevKv() ? entry(event.getPrevKv()) : null);
     }
 
-    /** Writes the key, or deletes it, if nobody has since {@code expected}; else reads it. */
+    /**
+     * Builds a transaction that writes or deletes the key if it is unchanged since {@code expected}, and reads it
+     * otherwise.
+     */
     static TxnRequest compareAndSet(ByteString key, long expected, byte @Nullable [] value) {
         RequestOp.Builder write = RequestOp.newBuilder();
         if (value == null) {

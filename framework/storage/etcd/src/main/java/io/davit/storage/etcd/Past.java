@@ -17,10 +17,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Changes of the past: the latest from memory, older ones from a watch of etcd that begins there. */
+/** Replays history: recent changes from memory, and older ones from a temporary etcd watch. */
 final class Past implements History {
 
-    /** etcd looks for watches that begin in the past ten times a second. */
+    /** etcd syncs watches that start at an earlier revision only every 100 ms. */
     private static final Duration PATIENCE = Duration.ofMillis(150);
 
     private static final int MOST_SILENCES = 60;
@@ -59,7 +59,7 @@ final class Past implements History {
                             ? new CompactedException(after, compaction.find())
                             : step.end();
                 }
-                // A deletion at the very revision of a compaction is gone, and etcd does not say so.
+                // etcd silently omits a deletion at exactly the compacted revision.
                 compaction.requireKept(reached);
                 kv.changes(step.events()).stream()
                         .filter(change -> change.revision() <= upTo)
@@ -72,7 +72,7 @@ final class Past implements History {
     private record Step(
             List<Event> events, long reached, @Nullable StoreException end) {}
 
-    /** What the watch tells, for the thread that replays. */
+    /** Queues the watch's events for the replaying thread. */
     private static final class Steps implements WatchStream.Listener {
 
         private final BlockingQueue<Step> told = new ArrayBlockingQueue<>(AHEAD);

@@ -9,7 +9,10 @@ import io.etcd.jetcd.api.PutRequest;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 
-/** Makes a watch tell how far it is. Where etcd is too old to be asked, it gets something to tell of: a write to the mark. */
+/**
+ * Requests a progress notification for a watch. For etcd versions without reliable notifications, it writes the marker
+ * key to trigger an event instead.
+ */
 final class Progress {
 
     private static final Logger LOG = System.getLogger(Progress.class.getName());

@@ -13,7 +13,10 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Moves the revision of etcd on: each write makes one, so it takes as many as are missing. etcd syncs those that come together at once. */
+/**
+ * Advances etcd's revision with one write per missing revision. The writes are concurrent, so that etcd syncs them in
+ * batches.
+ */
 final class Raise {
 
     private static final int TOGETHER = 256;

@@ -7,7 +7,7 @@ import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
 
-/** How far this process has followed etcd, and who waits for a revision. */
+/** Tracks the etcd revision that this process has reached, and lets threads wait for a revision. */
 final class Reached {
 
     private final ConcurrentNavigableMap<Long, CompletableFuture<Void>> waiting = new ConcurrentSkipListMap<>();
@@ -20,17 +20,17 @@ final class Reached {
         this.told = revision;
     }
 
-    /** The newest revision that readers may see. */
+    /** Returns the latest revision that is visible to readers. */
     long revision() {
         return revision;
     }
 
-    /** Readers may see this revision: the watches are being told of it. */
+    /** Makes a revision visible to readers while it is being delivered to the watches. */
     void show(long next) {
         revision = next;
     }
 
-    /** All watches have been told up to here. */
+    /** Records that all changes up to this revision have been delivered. */
     void tell(long to) {
         told = to;
         Map<Long, CompletableFuture<Void>> reached = waiting.headMap(to, true);
@@ -38,7 +38,7 @@ final class Reached {
         reached.clear();
     }
 
-    /** Waits until the watches have been told of the revision; false when the time ran out first. */
+    /** Waits until the revision has been delivered to the watches; returns false on timeout. */
     boolean await(long wanted, Duration patience) {
         if (told < wanted) {
             CompletableFuture<Void> arrival = waiting.computeIfAbsent(wanted, _ -> new CompletableFuture<>());

@@ -15,15 +15,15 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Reads of one key, and of ranges of keys: the newest state, or that of an earlier revision. They are linearizable. */
+/** Performs linearizable reads of keys and ranges, at the latest or an earlier revision. */
 final class Reads {
 
-    /** How many entries to ask for first, where a caller wants all. */
+    /** The size of the first page of an unlimited list. */
     private static final int FIRST = 500;
 
     private static final int MOST = 10_000;
 
-    /** How many bytes to ask for at a time after that, about. */
+    /** The approximate size in bytes of each following page. */
     private static final long AT_ONCE = 16L << 20;
 
     private final Members members;
@@ -33,7 +33,9 @@ final class Reads {
     private final Compaction compaction;
     private final Feed feed;
 
-    /** @param feed is told which revisions were seen */
+    /**
+     * @param feed is notified of the revisions in responses
+     */
     Reads(Members members, KeySpace keys, Reached reached, Compaction compaction, Feed feed) {
         this.members = members;
         this.keys = keys;
@@ -43,7 +45,7 @@ final class Reads {
         this.feed = feed;
     }
 
-    /** Asks etcd for its newest revision. */
+    /** Queries etcd for its latest revision. */
     static long newest(Members members, ByteString anyKey) {
         RangeRequest request =
                 RangeRequest.newBuilder().setKey(anyKey).setCountOnly(true).build();
@@ -62,7 +64,7 @@ final class Reads {
         return RangeRequest.newBuilder().setKey(keys.theirs(key));
     }
 
-    /** As {@link io.davit.storage.Store#list} says. */
+    /** Implements {@link io.davit.storage.Store#list}. */
     Page list(String prefix, @Nullable String after, int limit, long revision) {
         KeySpace.Range range = keys.below(prefix, after);
         if (limit > 0) {
@@ -75,7 +77,7 @@ final class Reads {
                 if (revision > 0) {
                     throw e;
                 }
-                // A compaction has overtaken a long list, which wants the newest anyway.
+                // The revision was compacted during a long list. The caller wants the latest state, so start again.
             }
         }
     }
@@ -90,7 +92,7 @@ final class Reads {
         return new Page(entries, first.revision(), false, 0);
     }
 
-    /** How many entries to ask for, if they are as large as those before. */
+    /** Returns the next page size, assuming that entries are as large as the previous ones. */
     private static int fitting(List<Entry> before) {
         long bytes = before.stream().mapToLong(entry -> entry.value().length).sum();
         return Math.clamp(AT_ONCE * before.size() / Math.max(1, bytes), 1, MOST);
@@ -107,7 +109,7 @@ final class Reads {
         return new Page(entries, at, found.getMore(), found.getCount() - entries.size());
     }
 
-    /** Whether etcd has keys that are not the store's, those aside by which servers take turns at compacting. */
+    /** Returns whether etcd has keys outside the store, other than those that coordinate compaction. */
     boolean findKeysOfOthers() {
         return keys.others().stream()
                 .map(range -> RangeRequest.newBuilder()

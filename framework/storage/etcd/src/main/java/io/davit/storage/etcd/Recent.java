@@ -7,7 +7,7 @@ import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The latest changes, so that a watch which goes on after a short break need not ask etcd. */
+/** Buffers the most recent changes, so that a watch that resumes after a short break needs no request to etcd. */
 final class Recent {
 
     private static final long OVERHEAD = 200;
@@ -16,10 +16,12 @@ final class Recent {
     private final long most;
     private long size;
 
-    /** All changes after this revision are here. */
+    /** The buffer holds all changes after this revision. */
     private long since;
 
-    /** @param most how many bytes to keep */
+    /**
+     * @param most the capacity in bytes
+     */
     Recent(long since, long most) {
         this.since = since;
         this.most = most;
@@ -37,7 +39,7 @@ final class Recent {
         }
     }
 
-    /** What changed after a revision, up to another one; null when some of it is forgotten. */
+    /** Returns the changes with {@code after < revision <= upTo}, or null if some have been evicted. */
     synchronized @Nullable List<Change> between(long after, long upTo) {
         return after < since
                 ? null

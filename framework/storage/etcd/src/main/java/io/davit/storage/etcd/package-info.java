@@ -1,4 +1,4 @@
-/** The store that several processes share: an etcd cluster. */
+/** The etcd storage engine, which several processes can share. */
 @NullMarked
 package io.davit.storage.etcd;
 

@@ -8,7 +8,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** Appends and forces, nothing else: whoever comes while the disk is busy is written and forced together with the others who wait. */
+/** A minimal append-and-sync log with group commit, used as the benchmark's baseline. */
 final class BareLog implements AutoCloseable {
 
     private static final int BUFFER = 1 << 20;
@@ -28,13 +28,13 @@ final class BareLog implements AutoCloseable {
         this.size = size;
     }
 
-    /** Grows with every append, so each force also writes the new size. */
+    /** Creates a log that grows with every append, so that each sync also updates the file size. */
     static BareLog growing(Path path) throws IOException {
         return new BareLog(
                 FileChannel.open(path, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE), Long.MAX_VALUE);
     }
 
-    /** Writes over what was written and forced before, again and again: the cheapest durable write there is. */
+    /** Creates a log that overwrites a preallocated file, which is the cheapest possible durable write. */
     static BareLog preallocated(Path path, int size) throws IOException {
         FileChannel file = FileChannel.open(path, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
         for (int written = 0; written < size; written += BUFFER) {

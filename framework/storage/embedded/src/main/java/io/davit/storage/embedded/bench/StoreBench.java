@@ -17,10 +17,12 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Stream;
 
 /**
- * Durable creates per second of the embedded store, beside a bare append-and-force loop of the same records on the same disk: a log
- * that grows, and one that is preallocated.
+ * Measures the embedded store's durable creates per second against two baselines that append and sync the same records
+ * on the same disk: a growing log and a preallocated one.
  *
- * <p>It is measured once the store has written 128 MiB: a fresh store's first writes are slower. The three take short turns many times, and the medians count, because a disk's speed varies all the time. Trust the ratios, not the rates.
+ * <p>Measurement starts after the store has written 128 MiB, because a new store is slower. Disk speed fluctuates, so
+ * the three alternate in many short rounds and the medians are reported. The ratios are more reliable than the absolute
+ * rates.
  */
 public final class StoreBench {
 
@@ -30,7 +32,7 @@ public final class StoreBench {
 
     private StoreBench() {}
 
-    /** @param store, growing, preallocated writes per second */
+    /** The writes per second of the store and of both baselines, for one number of concurrent writers. */
     public record Result(int writers, double store, double growing, double preallocated) {
 
         public double toGrowing() {
@@ -42,7 +44,7 @@ public final class StoreBench {
         }
     }
 
-    /** Measures with each number of writers; leaves nothing behind in the directory. */
+    /** Runs the benchmark for each number of writers, and cleans up the directory afterwards. */
     public static List<Result> run(Path directory, Duration turn, int turns, int... writers) throws IOException {
         Files.createDirectories(directory);
         Path scratch = Files.createTempDirectory(directory, "store-bench-");

@@ -1,4 +1,4 @@
-/** How fast the embedded engine writes, beside the least that any durable log must do. */
+/** Benchmarks the embedded engine's writes against a minimal durable log. */
 @NullMarked
 package io.davit.storage.embedded.bench;
 

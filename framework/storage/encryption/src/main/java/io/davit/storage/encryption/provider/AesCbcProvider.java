@@ -11,8 +11,8 @@ import javax.crypto.SecretKey;
 import javax.crypto.spec.IvParameterSpec;
 
 /**
- * {@code aescbc}: padded as in PKCS #7. It has no tag: that somebody changed a value shows in a block that is no text any more. Values have to be text on
- * one line.
+ * The {@code aescbc} provider, with PKCS #7 padding. It has no authentication tag, so tampering is detected only
+ * because a decrypted block is no longer text. Values must therefore be single-line text.
  */
 final class AesCbcProvider extends AesProvider {
 

@@ -8,7 +8,8 @@ import javax.crypto.SecretKey;
 import javax.crypto.spec.GCMParameterSpec;
 
 /**
- * AES in Galois/Counter mode: a random nonce of 12 bytes, then the encrypted value with its tag. A value is bound to its key in the store.
+ * AES-GCM encryption. The output is a random 12-byte nonce, then the ciphertext and its tag. The storage key is the
+ * associated data, which binds the value to it.
  *
  * @see <a href="https://nvlpubs.nist.gov/nistpubs/Legacy/SP/nistspecialpublication800-38d.pdf">NIST SP 800-38D</a>
  */
@@ -21,7 +22,7 @@ public final class AesGcm {
 
     private AesGcm() {}
 
-    /** Encrypts a value; the answer begins with {@code prefix}. */
+    /** Encrypts a value. The result starts with {@code prefix}. */
     public static byte[] encrypt(SecretKey key, byte[] prefix, byte[] about, byte[] value)
             throws GeneralSecurityException {
         byte[] nonce = new byte[NONCE];
@@ -32,7 +33,7 @@ public final class AesGcm {
         return stored;
     }
 
-    /** Decrypts what begins after {@code skip} bytes. */
+    /** Decrypts a stored value, skipping its first {@code skip} bytes. */
     public static byte[] decrypt(SecretKey key, int skip, byte[] about, byte[] stored) throws GeneralSecurityException {
         int from = skip + NONCE;
         if (stored.length < from + TAG) {

@@ -3,7 +3,7 @@ package io.davit.storage.encryption.provider;
 import java.security.GeneralSecurityException;
 import javax.crypto.SecretKey;
 
-/** {@code aesgcm}: its key has to be changed after 200,000 writes at the latest. */
+/** The {@code aesgcm} provider. Its key must be rotated at least every 200,000 writes. */
 final class AesGcmProvider extends AesProvider {
 
     AesGcmProvider(byte[] prefix, SecretKey key) {

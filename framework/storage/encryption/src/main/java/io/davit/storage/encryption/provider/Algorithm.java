@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.stream.IntStream;
 import javax.crypto.spec.SecretKeySpec;
 
-/** What encrypts with keys from the configuration itself. */
+/** The encryption algorithms whose keys are given in the configuration file. */
 public enum Algorithm {
     AESGCM(16),
     AESCBC(16),
@@ -16,24 +16,26 @@ public enum Algorithm {
 
     private final int shortest;
 
-    /** @param shortest key, in bytes */
+    /**
+     * @param shortest the minimum key length in bytes
+     */
     Algorithm(int shortest) {
         this.shortest = shortest;
     }
 
-    /** As configurations and stored values name it. */
+    /** Returns the name used in the configuration and in the prefix of stored values. */
     public String word() {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** How many bytes a key may have. */
+    /** Returns the allowed key lengths in bytes. */
     public List<Integer> lengths() {
         return IntStream.iterate(shortest, length -> length <= LONGEST, length -> length + 8)
                 .boxed()
                 .toList();
     }
 
-    /** The provider with one key. */
+    /** Creates a provider for one key. */
     public Provider with(String keyName, byte[] key) {
         byte[] prefix = ("k8s:enc:" + word() + ":v1:" + keyName + ":").getBytes(StandardCharsets.UTF_8);
         return switch (this) {

@@ -1,6 +1,6 @@
 package io.davit.storage.encryption.provider;
 
-/** Keeps values as they are. */
+/** The {@code identity} provider, which stores values unencrypted. */
 public final class Identity implements Provider {
 
     public static final Identity PROVIDER = new Identity();

@@ -2,24 +2,25 @@ package io.davit.storage.encryption.provider;
 
 import java.security.GeneralSecurityException;
 
-/** One way to keep values, with one key. */
+/** An encryption provider with one key. */
 public interface Provider extends AutoCloseable {
 
-    /** What each value begins with that was written by it, such as {@code k8s:enc:aesgcm:v1:key1:}. */
+    /** Returns the prefix of every value that this provider writes, such as {@code k8s:enc:aesgcm:v1:key1:}. */
     byte[] prefix();
 
     /**
      * Encrypts a value.
      *
-     * @param about the key of the store that the value belongs to: where the format allows, it can be read under no other
-     * @return the prefix, and what {@link #decrypt} reads
+     * @param about the value's storage key; if the format supports associated data, the value cannot be decrypted under
+     *     another key
+     * @return the prefix, followed by the ciphertext
      */
     byte[] encrypt(byte[] about, byte[] value) throws GeneralSecurityException;
 
-    /** What was encrypted, from a value with this prefix. */
+    /** Decrypts a value that has this provider's prefix. */
     byte[] decrypt(byte[] about, byte[] stored) throws GeneralSecurityException;
 
-    /** Whether a value with this prefix is as it would be written now. */
+    /** Returns whether a value with this provider's prefix is up to date, so that it needs no re-encryption. */
     default boolean isCurrent(byte[] stored) {
         return true;
     }

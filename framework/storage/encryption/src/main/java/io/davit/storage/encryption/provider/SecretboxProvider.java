@@ -10,7 +10,8 @@ import org.bouncycastle.crypto.params.KeyParameter;
 import org.bouncycastle.crypto.params.ParametersWithIV;
 
 /**
- * {@code secretbox}: XSalsa20 with Poly1305. A random nonce of 24 bytes, the tag, then the encrypted value.
+ * The {@code secretbox} provider: XSalsa20 with Poly1305. The output is a random 24-byte nonce, the tag, then the
+ * ciphertext.
  *
  * @see <a href="https://nacl.cr.yp.to/secretbox.html">NaCl's secret-key authenticated encryption</a>
  */
@@ -19,7 +20,7 @@ final class SecretboxProvider implements Provider {
     private static final int NONCE = 24;
     private static final int TAG = 16;
 
-    /** The key of each tag is the beginning of the key stream. */
+    /** The length of the Poly1305 key, which is taken from the start of the key stream. */
     private static final int TAG_KEY = 32;
 
     private static final SecureRandom RANDOM = new SecureRandom();

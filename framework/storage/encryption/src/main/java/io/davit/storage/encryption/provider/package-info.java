@@ -1,4 +1,4 @@
-/** The ways to encrypt values, in the formats of kube-apiserver. */
+/** Encryption providers that use kube-apiserver's storage formats. */
 @NullMarked
 package io.davit.storage.encryption.provider;
 

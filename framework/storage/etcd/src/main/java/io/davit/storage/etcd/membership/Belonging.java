@@ -5,12 +5,12 @@ import java.net.URI;
 import java.util.List;
 
 /**
- * One that belongs to an etcd cluster, whether it runs or not.
+ * A member of an etcd cluster, which may or may not be running.
  *
- * @param name empty until it has first started
- * @param peer where the others reach it
- * @param clients where clients reach it; empty until it has first started
- * @param learner whether it only listens: it has no vote, and serves nobody
+ * @param name the member's name; empty until its first start
+ * @param peer its peer URL
+ * @param clients its client URLs; empty until its first start
+ * @param learner whether it is a learner, which neither votes nor serves clients
  */
 public record Belonging(long id, String name, URI peer, List<URI> clients, boolean learner) {
 

@@ -14,7 +14,7 @@ import java.net.URI;
 import java.util.List;
 
 /**
- * Who belongs to an etcd cluster, and how that changes. More than half of those with a vote have to agree to each change.
+ * Lists and changes the members of an etcd cluster. Every change needs a quorum of the voting members.
  *
  * @see <a href="https://etcd.io/docs/v3.6/learning/design-learner/">etcd learner design</a>
  */
@@ -26,14 +26,18 @@ public final class Membership implements AutoCloseable {
         this.members = members;
     }
 
-    /** @param options name members that have a vote: learners answer nothing of this */
+    /**
+     * @param options must name voting members, because learners do not serve membership requests
+     */
     public static Membership of(EtcdOptions options) {
         return new Membership(options.connect());
     }
 
-    /** @throws StoreException when nobody answers */
+    /**
+     * @throws StoreException if no member responds
+     */
     public List<Belonging> list() {
-        // with the patience for large answers: it is the first question of a process that has just started
+        // Uses the longer timeout, because this is the first request of a process that has just started.
         return members
                 .readMany(ClusterGrpc.getMemberListMethod(), MemberListRequest.getDefaultInstance())
                 .getMembersList()
@@ -43,9 +47,9 @@ public final class Membership implements AutoCloseable {
     }
 
     /**
-     * Whether the server that is asked only listens.
+     * Returns whether the connected member is a learner.
      *
-     * @throws io.davit.storage.UnavailableException while it does not answer
+     * @throws io.davit.storage.UnavailableException if it does not respond
      */
     public boolean isLearner() {
         return members.read(MaintenanceGrpc.getStatusMethod(), StatusRequest.getDefaultInstance())
@@ -53,10 +57,10 @@ public final class Membership implements AutoCloseable {
     }
 
     /**
-     * Lets another one listen, which may then start. It gets a vote when it is {@linkplain #promote promoted}.
+     * Adds a learner, which can then be started. It votes once it is {@linkplain #promote promoted}.
      *
-     * @param peer where the others will reach it
-     * @return false while another learner is there: etcd takes one at a time
+     * @param peer the learner's peer URL
+     * @return false if the cluster already has a learner, since etcd allows only one
      */
     public boolean addLearner(URI peer) {
         return isDone(
@@ -69,7 +73,7 @@ public final class Membership implements AutoCloseable {
                                 .build()));
     }
 
-    /** Gives a learner its vote; false while it does not have all yet that the others have. */
+    /** Promotes a learner to a voting member; returns false if it has not caught up yet. */
     public boolean promote(long id) {
         return isDone(
                 "in sync with leader",
@@ -78,14 +82,16 @@ public final class Membership implements AutoCloseable {
                         MemberPromoteRequest.newBuilder().setID(id).build()));
     }
 
-    /** For good: it can't come back with the data that it has. */
+    /** Removes a member permanently. It cannot rejoin with its existing data. */
     public void remove(long id) {
         members.write(
                 ClusterGrpc.getMemberRemoveMethod(),
                 MemberRemoveRequest.newBuilder().setID(id).build());
     }
 
-    /** @param later what etcd says when the change has to wait */
+    /**
+     * @param later the part of etcd's error message that means the change must be retried later
+     */
     private static boolean isDone(String later, Runnable change) {
         try {
             change.run();

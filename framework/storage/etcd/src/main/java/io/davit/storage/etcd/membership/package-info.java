@@ -1,4 +1,4 @@
-/** Who belongs to an etcd cluster. */
+/** Membership changes of an etcd cluster. */
 @NullMarked
 package io.davit.storage.etcd.membership;
 
