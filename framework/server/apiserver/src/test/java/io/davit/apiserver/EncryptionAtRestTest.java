@@ -91,7 +91,7 @@ class EncryptionAtRestTest {
         byte[] others = server.store().get(STORED + "two").orElseThrow().value();
         server.store().compareAndSet(STORED + "one", revision, others);
 
-        String problem = "unable to transform key \"" + STORED + "one\": it was changed";
+        String problem = "unable to transform key \"" + STORED + "one\": the value was modified";
         for (String path : new String[] {SECRETS + "/one", SECRETS, SECRETS + "?labelSelector=a"}) {
             assertThat(send(500, "GET", path, "").get("message").asString()).contains(problem);
         }

@@ -49,7 +49,7 @@ public final class Archive {
         for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
             Path file = root.resolve(entry.getName()).normalize();
             if (!file.startsWith(root) || file.equals(root)) {
-                throw new IOException("the archive has a file outside of it: " + entry.getName());
+                throw new IOException("archive entry is outside the target directory: " + entry.getName());
             }
             Files.createDirectories(file.getParent());
             Files.copy(zip, file);

@@ -9,7 +9,7 @@ public final class CompactedException extends StoreException {
     private final long compacted;
 
     public CompactedException(long asked, long compacted) {
-        super("revision " + asked + " has been compacted; the oldest kept follows " + compacted);
+        super("revision " + asked + " has been compacted; the compacted revision is " + compacted);
         this.asked = asked;
         this.compacted = compacted;
     }

@@ -9,7 +9,7 @@ public final class FutureRevisionException extends StoreException {
     private final long current;
 
     public FutureRevisionException(long asked, long current) {
-        super("revision " + asked + " is yet to come; the newest is " + current);
+        super("revision " + asked + " is a future revision; the current revision is " + current);
         this.asked = asked;
         this.current = current;
     }

@@ -34,7 +34,7 @@ final class Cursor {
             element++;
             if (element < page.count()) {
                 if (!page.holds(element)) {
-                    throw file.damaged(page.start(), "key " + element + " of this page lies outside of it");
+                    throw file.damaged(page.start(), "key " + element + " extends beyond its page");
                 }
                 advance(file.bytes(page.keyAt(element), keySize()));
                 if (page.isLeaf()) {
@@ -58,7 +58,7 @@ final class Cursor {
     boolean nextValue() {
         boolean found = next();
         if (found && isBucket()) {
-            throw file.damaged(valueAt(), "here is a bucket where etcd has none");
+            throw file.damaged(valueAt(), "unexpected nested bucket");
         }
         return found;
     }
@@ -71,7 +71,7 @@ final class Cursor {
                 return false;
             }
             if (!page.holds(element)) {
-                throw file.damaged(page.start(), "key " + element + " of this page lies outside of it");
+                throw file.damaged(page.start(), "key " + element + " extends beyond its page");
             }
             if (page.isLeaf()) {
                 last = file.bytes(page.keyAt(element), keySize());
@@ -108,7 +108,7 @@ final class Cursor {
     Cursor bucket() {
         long at = valueAt();
         if (valueSize() < Page.HEADER) {
-            throw file.damaged(at, "here should be a bucket");
+            throw file.damaged(at, "expected a bucket");
         }
         long root = file.s64(at);
         return new Cursor(

@@ -182,8 +182,8 @@ public final class EtcdDatabase implements Closeable {
         long newest = revision();
         long oldest = Math.max(1, compactedRevision());
         if (revision < oldest || revision > newest) {
-            throw new IllegalArgumentException(
-                    "revision " + revision + " is not in the snapshot: it has " + oldest + " to " + newest);
+            throw new IllegalArgumentException("revision " + revision + " is not in the snapshot, which has revisions "
+                    + oldest + " to " + newest);
         }
         return revision;
     }

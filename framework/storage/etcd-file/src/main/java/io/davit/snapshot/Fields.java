@@ -88,7 +88,7 @@ final class Fields {
     }
 
     DamagedException unreadable() {
-        return file.damaged(start, "here should be a message of etcd");
+        return file.damaged(start, "expected an etcd protobuf message");
     }
 
     private long varint() {

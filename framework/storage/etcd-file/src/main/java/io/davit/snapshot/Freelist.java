@@ -20,19 +20,19 @@ final class Freelist {
         SnapshotFile file = pages.file();
         long start = pages.claim(pages.meta().freelist(), 0);
         if (file.u16(start + 8) != Page.FREELIST) {
-            throw file.damaged(start, "here should be the list of free pages");
+            throw file.damaged(start, "expected the freelist page");
         }
         int small = file.u16(start + 10);
         long first = start + Page.HEADER + (small == MANY ? Long.BYTES : 0);
         long count = small == MANY ? file.s64(start + Page.HEADER) : small;
         BitSet met = pages.met();
         if (count < 0 || count > pages.meta().pages()) {
-            throw file.damaged(start, "there are fewer pages than it names as free");
+            throw file.damaged(start, "the freelist has more entries than there are pages");
         }
         for (int i = 0; i < count; i++) {
             long page = file.s64(first + (long) i * Long.BYTES);
             if (page < 2 || page >= pages.meta().pages() || met.get((int) page)) {
-                throw file.damaged(start, "page " + page + " is named as free and is not");
+                throw file.damaged(start, "page " + page + " is in the freelist but is not free");
             }
             met.set((int) page);
         }

@@ -50,7 +50,7 @@ final class History {
         long created = write.createRevision();
         long version = write.version();
         if (write.modRevision() != revision) {
-            throw wrong(revision, write, "says that it is revision " + write.modRevision());
+            throw wrong(revision, write, "has the modification revision " + write.modRevision());
         }
         boolean possible = created >= 1
                 && version >= 1
@@ -72,7 +72,7 @@ final class History {
             follows = version == states.version(state) + 1 && created == states.created(state);
         }
         if (!follows) {
-            throw wrong(revision, write, "is version " + version + ", but the one before it is missing");
+            throw wrong(revision, write, "is version " + version + ", but the previous version is missing");
         }
         states.set(state, created, version);
     }

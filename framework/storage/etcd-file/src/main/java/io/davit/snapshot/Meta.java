@@ -43,8 +43,8 @@ record Meta(int pageSize, long root, long freelist, long pages, long transaction
             throw file.wrong(
                     Kind.NOT_A_SNAPSHOT,
                     file.databaseSize() == 0
-                            ? "is no snapshot of etcd: it is empty"
-                            : "is no snapshot of etcd, or its first two pages are damaged");
+                            ? "is not an etcd snapshot: it is empty"
+                            : "is not an etcd snapshot, or its first two pages are damaged");
         }
         return newest;
     }
@@ -55,7 +55,7 @@ record Meta(int pageSize, long root, long freelist, long pages, long transaction
             Optional<Meta> meta = at(file, at);
             if (meta.isEmpty() || !meta.get().valid) {
                 return Optional.of(
-                        file.damaged(at, "the checksum of this meta page is wrong, the other meta page is good")
+                        file.damaged(at, "this meta page has an invalid checksum; the other meta page is valid")
                                 .finding());
             }
         }

@@ -32,12 +32,12 @@ record Page(long start, long end, int flags, int count, ByteBuffer elements) {
     /** Reads a branch or leaf page. */
     static Page read(SnapshotFile file, long start, long end) {
         if (end - start < HEADER) {
-            throw file.damaged(start, "there is no room for a page");
+            throw file.damaged(start, "too few bytes for a page header");
         }
         int flags = file.u16(start + 8);
         int count = file.u16(start + 10);
         if (flags != BRANCH && flags != LEAF) {
-            throw file.damaged(start, "there is no page with keys");
+            throw file.damaged(start, "expected a branch or leaf page");
         }
         if (flags == BRANCH && count == 0) {
             throw file.damaged(start, "this branch page is empty");

@@ -56,16 +56,16 @@ final class Pages {
     /** Marks a page and its overflow pages as visited, and returns its file offset. */
     long claim(long id, long from) {
         if (id < 2 || id >= meta.pages()) {
-            throw file.damaged(from, "it refers to page " + id + ", which cannot be");
+            throw file.damaged(from, "reference to invalid page " + id);
         }
         requireWhole(id);
         long start = id * meta.pageSize();
         long overflow = file.u32(start + 12);
         if (file.s64(start) != id) {
-            throw file.damaged(start, "here should be page " + id);
+            throw file.damaged(start, "expected page " + id);
         }
         if (overflow >= meta.pages() - id) {
-            throw file.damaged(start, "page " + id + " does not end within the database");
+            throw file.damaged(start, "page " + id + " extends beyond the end of the database");
         }
         requireWhole(id + overflow);
         int first = (int) id;
@@ -85,8 +85,8 @@ final class Pages {
         if (last >= file.databaseSize() / meta.pageSize()) {
             throw file.wrong(
                     Kind.CUT_OFF,
-                    "is cut off: " + file.databaseSize() + " of " + meta.pages() * meta.pageSize()
-                            + " bytes of the database are there");
+                    "is truncated: only " + file.databaseSize() + " of " + meta.pages() * meta.pageSize()
+                            + " bytes of the database are present");
         }
     }
 }

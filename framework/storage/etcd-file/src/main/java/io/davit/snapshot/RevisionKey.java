@@ -23,7 +23,7 @@ public record RevisionKey(long revision, long place, boolean deletion) {
     public static RevisionKey read(byte[] key) {
         boolean deletion = key.length == SIZE + 1 && key[SIZE] == DELETION;
         if ((key.length != SIZE && !deletion) || key[Long.BYTES] != '_') {
-            throw new IllegalArgumentException("a key in etcd's database is no revision");
+            throw new IllegalArgumentException("a key in the etcd database is not a valid revision");
         }
         ByteBuffer numbers = ByteBuffer.wrap(key);
         return new RevisionKey(numbers.getLong(), numbers.getLong(Long.BYTES + 1), deletion);

@@ -162,6 +162,6 @@ final class SnapshotFile implements Closeable {
     }
 
     private DamagedException cutOff(long end) {
-        return wrong(Kind.CUT_OFF, "is cut off: it ends at byte " + end + ", in the middle of the database");
+        return wrong(Kind.CUT_OFF, "is truncated: it ends at byte " + end + ", in the middle of the database");
     }
 }

@@ -45,7 +45,7 @@ final class Verification {
         while (buckets.next()) {
             String name = buckets.keyText();
             if (!buckets.isBucket()) {
-                throw file.damaged(buckets.valueAt(), "here should be a bucket");
+                throw file.damaged(buckets.valueAt(), "expected a bucket");
             }
             if (Writes.are(name)) {
                 keys = true;
@@ -80,7 +80,7 @@ final class Verification {
         if (!file.hasChecksum()) {
             return Optional.of(file.wrong(
                             Kind.NO_CHECKSUM,
-                            "has no SHA-256 at its end, so nobody can tell whether its bytes are right: etcd restores it only"
+                            "has no SHA-256 checksum, so its integrity cannot be verified; etcd restores it only"
                                     + " with --skip-hash-check")
                     .finding());
         }
@@ -91,7 +91,7 @@ final class Verification {
                     ? Optional.empty()
                     : Optional.of(file.wrong(
                                     Kind.WRONG_CHECKSUM,
-                                    "has changed since it was saved: its bytes do not give the SHA-256 at its end")
+                                    "has changed since it was saved: its content does not match its SHA-256 checksum")
                             .finding());
         } catch (DamagedException e) {
             return Optional.of(e.finding());

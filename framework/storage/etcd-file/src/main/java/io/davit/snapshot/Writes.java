@@ -29,7 +29,7 @@ final class Writes {
     }
 
     static DamagedException noBucket(SnapshotFile file) {
-        return file.wrong(Kind.NOT_A_SNAPSHOT, "is no snapshot of etcd: its database has no bucket named " + BUCKET);
+        return file.wrong(Kind.NOT_A_SNAPSHOT, "is not an etcd snapshot: its database has no bucket named " + BUCKET);
     }
 
     boolean next() {
@@ -54,7 +54,7 @@ final class Writes {
         try {
             return RevisionKey.read(cursor.key());
         } catch (IllegalArgumentException e) {
-            throw file.damaged(cursor.valueAt(), "the key before it should be a revision");
+            throw file.damaged(cursor.valueAt(), "the key of this value is not a valid revision");
         }
     }
 

@@ -31,7 +31,7 @@ class DamageTest {
         assertThat(verify(bytes))
                 .containsExactly(new Finding(
                         Kind.WRONG_CHECKSUM,
-                        file() + " has changed since it was saved: its bytes do not give the SHA-256 at its end"));
+                        file() + " has changed since it was saved: its content does not match its SHA-256 checksum"));
     }
 
     @Test
@@ -39,7 +39,7 @@ class DamageTest {
         assertThat(verify(withoutChecksum(snapshot())))
                 .containsExactly(new Finding(
                         Kind.NO_CHECKSUM,
-                        file() + " has no SHA-256 at its end, so nobody can tell whether its bytes are right: etcd"
+                        file() + " has no SHA-256 checksum, so its integrity cannot be verified; etcd"
                                 + " restores it only with --skip-hash-check"));
     }
 
@@ -49,16 +49,17 @@ class DamageTest {
         int whole = bytes.length - CHECKSUM;
         assertThat(verify(Arrays.copyOf(bytes, 50_000)))
                 .containsExactly(new Finding(
-                        Kind.CUT_OFF, file() + " is cut off: 50000 of " + whole + " bytes of the database are there"));
+                        Kind.CUT_OFF,
+                        file() + " is truncated: only 50000 of " + whole + " bytes of the database are present"));
     }
 
     @Test
     void noticesWhatIsNoSnapshot() throws IOException {
         assertThat(verify(new byte[0]))
-                .containsExactly(new Finding(Kind.NOT_A_SNAPSHOT, file() + " is no snapshot of etcd: it is empty"));
+                .containsExactly(new Finding(Kind.NOT_A_SNAPSHOT, file() + " is not an etcd snapshot: it is empty"));
         assertThat(verify("apiVersion: v1\n".repeat(1000).getBytes(StandardCharsets.UTF_8)))
                 .containsExactly(new Finding(
-                        Kind.NOT_A_SNAPSHOT, file() + " is no snapshot of etcd, or its first two pages are damaged"));
+                        Kind.NOT_A_SNAPSHOT, file() + " is not an etcd snapshot, or its first two pages are damaged"));
     }
 
     @Test
@@ -68,8 +69,8 @@ class DamageTest {
         assertThat(verify(bytes))
                 .contains(new Finding(
                         Kind.STRUCTURE,
-                        file() + " is damaged at byte 0: the checksum of this meta page is wrong, the other meta page"
-                                + " is good"));
+                        file() + " is damaged at byte 0: this meta page has an invalid checksum; the other meta page"
+                                + " is valid"));
         assertThat(read(bytes)).isEqualTo(read(snapshot()));
     }
 
@@ -92,7 +93,7 @@ class DamageTest {
             System.arraycopy(number, 0, bytes, find(bytes, "/registry/pods/default/pod-50") - 2, number.length);
             assertThat(verify(bytes))
                     .extracting(Finding::message)
-                    .anyMatch(message -> message.endsWith("here should be a message of etcd"));
+                    .anyMatch(message -> message.endsWith("expected an etcd protobuf message"));
         }
     }
 

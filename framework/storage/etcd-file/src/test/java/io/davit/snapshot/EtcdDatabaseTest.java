@@ -42,9 +42,9 @@ class EtcdDatabaseTest {
             assertThat(snapshot.list("/registry/pods/", 4)).hasSize(100);
             assertThat(snapshot.list("/registry/pods/", 5)).hasSize(89);
             assertThatThrownBy(() -> snapshot.get(deleted, 3))
-                    .hasMessage("revision 3 is not in the snapshot: it has 4 to 8");
+                    .hasMessage("revision 3 is not in the snapshot, which has revisions 4 to 8");
             assertThatThrownBy(() -> snapshot.get(deleted, 9))
-                    .hasMessage("revision 9 is not in the snapshot: it has 4 to 8");
+                    .hasMessage("revision 9 is not in the snapshot, which has revisions 4 to 8");
         }
     }
 

@@ -65,7 +65,7 @@ class RealEtcdTest {
                 assertThat(snapshot.revision()).isEqualTo(9);
                 Answers.assertSame(snapshot.list("", 0), list(etcd, "", 0));
                 assertThatThrownBy(() -> snapshot.list("", 4))
-                        .hasMessage("revision 4 is not in the snapshot: it has 5 to 9");
+                        .hasMessage("revision 4 is not in the snapshot, which has revisions 5 to 9");
             }
         }
     }

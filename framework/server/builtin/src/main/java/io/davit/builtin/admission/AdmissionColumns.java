@@ -19,14 +19,14 @@ final class AdmissionColumns {
         return Columns.named()
                 .integer(
                         "Webhooks",
-                        "How many webhooks it has.",
+                        "The number of webhooks.",
                         w -> w.path("webhooks").size())
                 .age()
                 .build();
     }
 
     static TablePrinter mutatingPolicies() {
-        return policies("Mutations", "How many mutations it has.", "mutations");
+        return policies("Mutations", "The number of mutations.", "mutations");
     }
 
     static TablePrinter validatingPolicies() {
@@ -54,8 +54,8 @@ final class AdmissionColumns {
 
     static TablePrinter policyBindings() {
         return Columns.named()
-                .text("PolicyName", "The policy that is put to work.", b -> Read.text(b, "spec", "policyName"))
-                .text("ParamRef", "The parameters it gets.", AdmissionColumns::paramRef)
+                .text("PolicyName", "The name of the bound policy.", b -> Read.text(b, "spec", "policyName"))
+                .text("ParamRef", "The parameter resource that is passed to the policy.", AdmissionColumns::paramRef)
                 .age()
                 .build();
     }

@@ -13,8 +13,8 @@ final class ApiServiceColumns {
 
     static TablePrinter apiServices() {
         return Columns.named()
-                .text("Service", "What serves the group and version.", ApiServiceColumns::servedBy)
-                .text("Available", "Whether it answers.", ApiServiceColumns::available)
+                .text("Service", "The Service that serves the group version, or Local.", ApiServiceColumns::servedBy)
+                .text("Available", "Whether the API service is available.", ApiServiceColumns::available)
                 .age()
                 .build();
     }

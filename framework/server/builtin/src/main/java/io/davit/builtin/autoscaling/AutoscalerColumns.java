@@ -19,14 +19,14 @@ final class AutoscalerColumns {
         return Columns.named()
                 .text(
                         "Reference",
-                        "What is scaled.",
+                        "The resource that is scaled.",
                         h -> Read.text(h, "spec", "scaleTargetRef", "kind")
                                 + "/"
                                 + Read.text(h, "spec", "scaleTargetRef", "name"))
-                .text("Targets", "Each metric, present and wanted.", AutoscalerColumns::targets)
-                .text("MinPods", "The fewest replicas.", h -> Read.textOr(Read.UNSET, h, "spec", "minReplicas"))
-                .number("MaxPods", "The most replicas.", h -> Read.integer(h, "spec", "maxReplicas"))
-                .number("Replicas", "How many replicas there are.", h -> Read.integer(h, "status", "currentReplicas"))
+                .text("Targets", "The current and target value of each metric.", AutoscalerColumns::targets)
+                .text("MinPods", "The minimum number of replicas.", h -> Read.textOr(Read.UNSET, h, "spec", "minReplicas"))
+                .number("MaxPods", "The maximum number of replicas.", h -> Read.integer(h, "spec", "maxReplicas"))
+                .number("Replicas", "The current number of replicas.", h -> Read.integer(h, "status", "currentReplicas"))
                 .age()
                 .build();
     }

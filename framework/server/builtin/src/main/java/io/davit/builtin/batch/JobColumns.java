@@ -18,8 +18,8 @@ final class JobColumns {
 
     static TablePrinter jobs() {
         return Columns.named()
-                .text("Status", "How the job stands.", JobColumns::status)
-                .text("Completions", "The pods that succeeded, of how many needed.", JobColumns::completions)
+                .text("Status", "The status of the job.", JobColumns::status)
+                .text("Completions", "The number of succeeded pods and of required completions.", JobColumns::completions)
                 .timed("Duration", "How long the job has run.", JobColumns::duration)
                 .age()
                 .wide()
@@ -31,26 +31,26 @@ final class JobColumns {
                         "Images",
                         "The images of the containers in the template.",
                         j -> Read.joined(Read.at(j, "spec", "template", "spec", "containers"), "image"))
-                .text("Selector", "Which pods belong to it.", j -> Selectors.orNone(Read.at(j, "spec", "selector")))
+                .text("Selector", "The label selector for the job's pods.", j -> Selectors.orNone(Read.at(j, "spec", "selector")))
                 .build();
     }
 
     static TablePrinter cronJobs() {
         String[] template = {"spec", "jobTemplate", "spec", "template", "spec", "containers"};
         return Columns.named()
-                .text("Schedule", "When jobs are started, in cron's words.", c -> Read.text(c, "spec", "schedule"))
+                .text("Schedule", "The schedule in cron format.", c -> Read.text(c, "spec", "schedule"))
                 .text("Timezone", "The time zone of the schedule.", c -> Read.textOr(Read.NONE, c, "spec", "timeZone"))
                 .column(
                         "Suspend",
                         "boolean",
                         "",
-                        "Whether no further jobs are started.",
+                        "Whether the creation of jobs is suspended.",
                         (c, now) -> StringNode.valueOf(Read.word(Read.at(c, "spec", "suspend"))))
                 .integer(
                         "Active",
-                        "How many of its jobs run.",
+                        "The number of running jobs.",
                         c -> Read.at(c, "status", "active").size())
-                .timed("Last Schedule", "When a job was started last.", JobColumns::lastSchedule)
+                .timed("Last Schedule", "The time since a job was last scheduled.", JobColumns::lastSchedule)
                 .age()
                 .wide()
                 .text(
@@ -63,7 +63,7 @@ final class JobColumns {
                         c -> Read.joined(Read.at(c, template), "image"))
                 .text(
                         "Selector",
-                        "Which pods belong to its jobs.",
+                        "The label selector of the job template.",
                         c -> Selectors.orNone(Read.at(c, "spec", "jobTemplate", "spec", "selector")))
                 .build();
     }

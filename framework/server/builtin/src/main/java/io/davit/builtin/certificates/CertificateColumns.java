@@ -15,10 +15,10 @@ final class CertificateColumns {
     static TablePrinter signingRequests() {
         return Columns.named()
                 .age()
-                .text("SignerName", "Who is asked to sign.", r -> Read.textOr(Read.NONE, r, "spec", "signerName"))
-                .text("Requestor", "Who asks.", r -> Read.text(r, "spec", "username"))
-                .text("RequestedDuration", "For how long the certificate should be good.", CertificateColumns::duration)
-                .text("Condition", "How far the request has come.", CertificateColumns::condition)
+                .text("SignerName", "The requested signer.", r -> Read.textOr(Read.NONE, r, "spec", "signerName"))
+                .text("Requestor", "The user who created the request.", r -> Read.text(r, "spec", "username"))
+                .text("RequestedDuration", "The requested validity period of the certificate.", CertificateColumns::duration)
+                .text("Condition", "Whether the request is pending, approved, denied, failed or issued.", CertificateColumns::condition)
                 .build();
     }
 

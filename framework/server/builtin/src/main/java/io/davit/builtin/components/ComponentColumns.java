@@ -16,9 +16,9 @@ final class ComponentColumns {
 
     static TablePrinter componentStatuses() {
         return Columns.named()
-                .text("Status", "Whether the part is healthy.", ComponentColumns::health)
-                .text("Message", "What it says of itself.", c -> ofHealthy(c, "message"))
-                .text("Error", "What went wrong.", c -> ofHealthy(c, "error"))
+                .text("Status", "Whether the component is healthy.", ComponentColumns::health)
+                .text("Message", "The message from the component's health check.", c -> ofHealthy(c, "message"))
+                .text("Error", "The error from the component's health check.", c -> ofHealthy(c, "error"))
                 .build();
     }
 

@@ -13,7 +13,7 @@ final class ConfigColumns {
         return Columns.named()
                 .number(
                         "Data",
-                        "How many entries it has.",
+                        "The number of data entries.",
                         c -> c.path("data").size() + (long) c.path("binaryData").size())
                 .age()
                 .build();
@@ -21,8 +21,8 @@ final class ConfigColumns {
 
     static TablePrinter secrets() {
         return Columns.named()
-                .text("Type", "What kind of secret it is.", s -> Read.text(s, "type"))
-                .number("Data", "How many entries it has.", s -> s.path("data").size())
+                .text("Type", "The type of the secret.", s -> Read.text(s, "type"))
+                .number("Data", "The number of data entries.", s -> s.path("data").size())
                 .age()
                 .build();
     }

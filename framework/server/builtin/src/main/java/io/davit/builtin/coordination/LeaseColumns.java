@@ -11,7 +11,7 @@ final class LeaseColumns {
 
     static TablePrinter leases() {
         return Columns.named()
-                .text("Holder", "Who holds it.", l -> Read.text(l, "spec", "holderIdentity"))
+                .text("Holder", "The identity of the current holder.", l -> Read.text(l, "spec", "holderIdentity"))
                 .age()
                 .build();
     }

@@ -14,7 +14,7 @@ final class DeviceColumns {
 
     static TablePrinter claims() {
         return Columns.named()
-                .text("State", "How far the claim has come.", DeviceColumns::state)
+                .text("State", "The allocation state of the claim.", DeviceColumns::state)
                 .age()
                 .build();
     }
@@ -38,7 +38,7 @@ final class DeviceColumns {
 
     static TablePrinter slices() {
         return Columns.named()
-                .text("Node", "The node that has the devices.", s -> Read.text(s, "spec", "nodeName"))
+                .text("Node", "The node that provides the devices.", s -> Read.text(s, "spec", "nodeName"))
                 .text("Driver", "The driver of the devices.", s -> Read.text(s, "spec", "driver"))
                 .text("Pool", "The pool that the devices belong to.", s -> Read.text(s, "spec", "pool", "name"))
                 .age()

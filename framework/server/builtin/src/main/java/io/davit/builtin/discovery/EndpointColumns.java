@@ -15,7 +15,7 @@ final class EndpointColumns {
 
     static TablePrinter endpoints() {
         return Columns.named()
-                .text("Endpoints", "The first addresses, with their ports.", EndpointColumns::addresses)
+                .text("Endpoints", "The first few addresses, with their ports.", EndpointColumns::addresses)
                 .age()
                 .build();
     }
@@ -42,9 +42,9 @@ final class EndpointColumns {
 
     static TablePrinter endpointSlices() {
         return Columns.named()
-                .text("AddressType", "What its addresses are.", s -> Read.text(s, "addressType"))
-                .text("Ports", "The first ports.", EndpointColumns::slicePorts)
-                .text("Endpoints", "The first addresses.", EndpointColumns::sliceAddresses)
+                .text("AddressType", "The type of the addresses: IPv4, IPv6 or FQDN.", s -> Read.text(s, "addressType"))
+                .text("Ports", "The first few ports.", EndpointColumns::slicePorts)
+                .text("Endpoints", "The first few addresses.", EndpointColumns::sliceAddresses)
                 .age()
                 .build();
     }

@@ -17,21 +17,21 @@ final class EventColumns {
     /** Returns the printer for Events of both API groups, which name the same fields differently. */
     static TablePrinter events() {
         return Columns.empty()
-                .timed("Last Seen", "When it was last seen.", EventColumns::lastSeen)
-                .text("Type", "Whether it is normal or a warning.", e -> Read.text(e, "type"))
-                .text("Reason", "Why it was written, in one word.", e -> Read.text(e, "reason"))
-                .text("Object", "What it is about.", EventColumns::about)
+                .timed("Last Seen", "The time since the event last occurred.", EventColumns::lastSeen)
+                .text("Type", "The type of the event: Normal or Warning.", e -> Read.text(e, "type"))
+                .text("Reason", "The machine-readable reason for the event.", e -> Read.text(e, "reason"))
+                .text("Object", "The object that the event is about.", EventColumns::about)
                 .wide()
-                .text("Subobject", "Which part of the object it is about.", e -> Read.text(subject(e), "fieldPath"))
-                .text("Source", "Who wrote it, and where.", EventColumns::source)
+                .text("Subobject", "The part of the object that the event is about, such as a container.", e -> Read.text(subject(e), "fieldPath"))
+                .text("Source", "The component and host that reported the event.", EventColumns::source)
                 .normal()
                 .text(
                         "Message",
-                        "What happened.",
+                        "The human-readable description of the event.",
                         e -> Read.textOr(Read.text(e, "note"), e, "message").strip())
                 .wide()
-                .timed("First Seen", "When it was first seen.", EventColumns::firstSeen)
-                .number("Count", "How often it was seen.", EventColumns::count)
+                .timed("First Seen", "The time since the event first occurred.", EventColumns::firstSeen)
+                .number("Count", "The number of times the event has occurred.", EventColumns::count)
                 .name(Read::name)
                 .build();
     }

@@ -22,18 +22,18 @@ final class FlowControlColumns {
         return Columns.named()
                 .text(
                         "PriorityLevel",
-                        "Where its requests queue.",
+                        "The priority level of matching requests.",
                         f -> Read.text(f, "spec", "priorityLevelConfiguration", "name"))
                 .number(
                         "MatchingPrecedence",
-                        "Lower ones are asked first.",
+                        "The matching order; lower values take precedence.",
                         f -> Read.integer(f, "spec", "matchingPrecedence"))
                 .text(
                         "DistinguisherMethod",
-                        "How its requests are told apart.",
+                        "How matching requests are divided into flows.",
                         f -> Read.textOr(Read.NONE, f, "spec", "distinguisherMethod", "type"))
                 .age()
-                .text("MissingPL", "Whether its priority level is missing.", f -> {
+                .text("MissingPL", "Whether the referenced priority level is missing.", f -> {
                     JsonNode dangling = Read.condition(f, "Dangling");
                     return dangling == null ? "?" : Read.text(dangling, "status");
                 })
@@ -43,25 +43,25 @@ final class FlowControlColumns {
 
     static TablePrinter priorityLevels() {
         return Columns.named()
-                .text("Type", "Whether its requests are limited.", p -> Read.text(p, "spec", "type"))
+                .text("Type", "Whether the priority level is Limited or Exempt.", p -> Read.text(p, "spec", "type"))
                 .column(
                         "NominalConcurrencyShares",
                         "string",
                         "",
-                        "Its share of the seats.",
+                        "The priority level's share of the server's concurrency limit.",
                         (p, now) -> orNone(Read.at(p, "spec", "limited", "nominalConcurrencyShares")))
-                .column("Queues", "string", "", "How many queues it has.", (p, now) -> orNone(queuing(p, "queues")))
+                .column("Queues", "string", "", "The number of queues.", (p, now) -> orNone(queuing(p, "queues")))
                 .column(
                         "HandSize",
                         "string",
                         "",
-                        "How many queues a flow may be put into.",
+                        "The number of queues that shuffle sharding considers for a flow.",
                         (p, now) -> orNone(queuing(p, "handSize")))
                 .column(
                         "QueueLengthLimit",
                         "string",
                         "",
-                        "How many requests a queue holds.",
+                        "The maximum number of requests in a queue.",
                         (p, now) -> orNone(queuing(p, "queueLengthLimit")))
                 .age()
                 .build();

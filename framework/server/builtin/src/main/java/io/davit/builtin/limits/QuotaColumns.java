@@ -15,8 +15,8 @@ final class QuotaColumns {
 
     static TablePrinter quotas() {
         return Columns.named()
-                .text("Request", "What is used, of how much allowed.", q -> used(q, false))
-                .text("Limit", "What limits add up to, of how much allowed.", q -> used(q, true))
+                .text("Request", "The used and allowed amounts of requests and objects.", q -> used(q, false))
+                .text("Limit", "The used and allowed amounts of limits.", q -> used(q, true))
                 .age()
                 .build();
     }

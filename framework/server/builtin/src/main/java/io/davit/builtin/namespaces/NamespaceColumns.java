@@ -11,7 +11,7 @@ final class NamespaceColumns {
 
     static TablePrinter namespaces() {
         return Columns.named()
-                .text("Status", "Whether it is in use or on its way out.", n -> Read.text(n, "status", "phase"))
+                .text("Status", "The phase of the namespace: Active or Terminating.", n -> Read.text(n, "status", "phase"))
                 .age()
                 .build();
     }

@@ -23,13 +23,13 @@ final class NetworkingColumns {
         return Columns.named()
                 .text(
                         "Class",
-                        "Which controller takes care of it.",
+                        "The name of the IngressClass.",
                         i -> Read.textOr(Read.NONE, i, "spec", "ingressClassName"))
-                .text("Hosts", "The first hosts of its rules.", NetworkingColumns::hosts)
-                .text("Address", "Where it is reached.", ServiceColumns::loadBalancer)
+                .text("Hosts", "The first few hosts in the rules.", NetworkingColumns::hosts)
+                .text("Address", "The addresses of the load balancer.", ServiceColumns::loadBalancer)
                 .text(
                         "Ports",
-                        "443 as well when it ends TLS.",
+                        "The ports: 80, and 443 if TLS is configured.",
                         i -> Read.at(i, "spec", "tls").isEmpty() ? "80" : "80, 443")
                 .age()
                 .build();
@@ -54,9 +54,9 @@ final class NetworkingColumns {
         return Columns.named()
                 .text(
                         "Controller",
-                        "The controller that takes care of the class.",
+                        "The controller that implements the class.",
                         c -> Read.text(c, "spec", "controller"))
-                .text("Parameters", "Further configuration of the controller.", NetworkingColumns::parameters)
+                .text("Parameters", "The resource with additional configuration for the controller.", NetworkingColumns::parameters)
                 .age()
                 .build();
     }
@@ -74,7 +74,7 @@ final class NetworkingColumns {
         return Columns.named()
                 .text(
                         "Pod-Selector",
-                        "Which pods it is about.",
+                        "The label selector for the pods to which the policy applies.",
                         p -> Selectors.orNone(Read.at(p, "spec", "podSelector")))
                 .age()
                 .build();
@@ -84,7 +84,7 @@ final class NetworkingColumns {
         return Columns.named()
                 .text(
                         "CIDRs",
-                        "The ranges that cluster addresses are taken from.",
+                        "The ranges from which cluster IPs are allocated.",
                         c -> Read.joined(Read.at(c, "spec", "cidrs")))
                 .age()
                 .build();
@@ -93,7 +93,7 @@ final class NetworkingColumns {
     /** Includes an age cell without a column definition, as kube-apiserver does. */
     static TablePrinter ipAddresses() {
         return Columns.named()
-                .text("ParentRef", "What the address belongs to.", NetworkingColumns::parent)
+                .text("ParentRef", "The object to which the address is allocated.", NetworkingColumns::parent)
                 .unnamed((a, now) -> StringNode.valueOf(Ages.created(a, now)))
                 .build();
     }

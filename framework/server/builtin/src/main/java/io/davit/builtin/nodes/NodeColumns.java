@@ -18,23 +18,23 @@ final class NodeColumns {
     static TablePrinter nodes() {
         return Columns.named()
                 .text("Status", "Whether the node is ready for pods.", NodeColumns::nodeStatus)
-                .text("Roles", "What the node is for.", NodeColumns::roles)
+                .text("Roles", "The roles of the node.", NodeColumns::roles)
                 .age()
                 .text(
                         "Version",
-                        "The version of its kubelet.",
+                        "The kubelet version.",
                         n -> Read.text(n, "status", "nodeInfo", "kubeletVersion"))
                 .wide()
-                .text("Internal-IP", "Its first address inside the cluster.", n -> address(n, "InternalIP"))
-                .text("External-IP", "Its first address for the world outside.", n -> address(n, "ExternalIP"))
+                .text("Internal-IP", "The node's first internal IP address.", n -> address(n, "InternalIP"))
+                .text("External-IP", "The node's first external IP address.", n -> address(n, "ExternalIP"))
                 .text(
                         "OS-Image",
-                        "Its operating system.",
+                        "The operating system image.",
                         n -> Read.textOr(Ages.UNKNOWN, n, "status", "nodeInfo", "osImage"))
-                .text("Kernel-Version", "Its kernel and architecture.", NodeColumns::kernel)
+                .text("Kernel-Version", "The kernel version and architecture.", NodeColumns::kernel)
                 .text(
                         "Container-Runtime",
-                        "What runs its containers.",
+                        "The container runtime and its version.",
                         n -> Read.textOr(Ages.UNKNOWN, n, "status", "nodeInfo", "containerRuntimeVersion"))
                 .build();
     }
@@ -78,7 +78,7 @@ final class NodeColumns {
 
     static TablePrinter runtimeClasses() {
         return Columns.named()
-                .text("Handler", "The runtime's own name for the class.", r -> Read.text(r, "handler"))
+                .text("Handler", "The name of the handler in the container runtime.", r -> Read.text(r, "handler"))
                 .age()
                 .build();
     }

@@ -24,27 +24,27 @@ final class PodColumns {
 
     static TablePrinter pods() {
         return Columns.named()
-                .text("Ready", "The containers that are ready, of how many.", pod -> {
+                .text("Ready", "The number of ready containers and of all containers.", pod -> {
                     State state = State.of(pod);
                     return state.ready + "/" + state.containers;
                 })
-                .text("Status", "What the containers of the pod are at.", pod -> State.of(pod).status)
+                .text("Status", "The aggregate status of the pod's containers.", pod -> State.of(pod).status)
                 .timed(
                         "Restarts",
-                        "How often containers have restarted, and when the last one did.",
+                        "The number of container restarts and the time since the last one.",
                         (pod, now) -> State.of(pod).restarts(now))
                 .age()
                 .wide()
-                .text("IP", "The address of the pod.", PodColumns::address)
+                .text("IP", "The IP address of the pod.", PodColumns::address)
                 .text(
                         "Node",
                         "The node that the pod is bound to.",
                         pod -> Read.textOr(Read.NONE, pod, "spec", "nodeName"))
                 .text(
                         "Nominated Node",
-                        "The node that is being cleared for the pod.",
+                        "The node on which pods are being preempted for this pod.",
                         pod -> Read.textOr(Read.NONE, pod, "status", "nominatedNodeName"))
-                .text("Readiness Gates", "The readiness gates that are passed, of how many.", PodColumns::gates)
+                .text("Readiness Gates", "The number of satisfied readiness gates and of all gates.", PodColumns::gates)
                 .conditions(PodColumns::conditions)
                 .build();
     }

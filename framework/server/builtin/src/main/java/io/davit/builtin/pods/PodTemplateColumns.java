@@ -21,7 +21,7 @@ final class PodTemplateColumns {
                         t -> Read.joined(Read.at(t, "template", "spec", "containers"), "image"))
                 .text(
                         "Pod Labels",
-                        "The labels of pods made from it.",
+                        "The labels of pods that are created from the template.",
                         t -> Read.labels(Read.at(t, "template", "metadata", "labels")))
                 .build();
     }

@@ -11,11 +11,11 @@ final class PolicyColumns {
 
     static TablePrinter disruptionBudgets() {
         return Columns.named()
-                .text("Min Available", "How many pods must stay.", b -> Read.textOr("N/A", b, "spec", "minAvailable"))
-                .text("Max Unavailable", "How many pods may go.", b -> Read.textOr("N/A", b, "spec", "maxUnavailable"))
+                .text("Min Available", "The minimum number of pods that must be available.", b -> Read.textOr("N/A", b, "spec", "minAvailable"))
+                .text("Max Unavailable", "The maximum number of pods that may be unavailable.", b -> Read.textOr("N/A", b, "spec", "maxUnavailable"))
                 .integer(
                         "Allowed Disruptions",
-                        "How many pods may go now.",
+                        "The number of pod disruptions that are currently allowed.",
                         b -> Read.integer(b, "status", "disruptionsAllowed"))
                 .age()
                 .build();
@@ -24,11 +24,11 @@ final class PolicyColumns {
     static TablePrinter priorityClasses() {
         return Columns.named()
                 .integer("Value", "The priority.", p -> Read.integer(p, "value"))
-                .flag("Global-Default", "Whether pods without a class get it.", p -> Read.flag(p, "globalDefault"))
+                .flag("Global-Default", "Whether this is the default for pods without a priority class.", p -> Read.flag(p, "globalDefault"))
                 .age()
                 .text(
                         "PreemptionPolicy",
-                        "Whether its pods may push out others.",
+                        "Whether pods of this class may preempt pods with a lower priority.",
                         p -> Read.text(p, "preemptionPolicy"))
                 .build();
     }

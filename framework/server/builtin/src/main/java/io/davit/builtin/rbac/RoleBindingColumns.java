@@ -17,13 +17,13 @@ final class RoleBindingColumns {
         return Columns.named()
                 .text(
                         "Role",
-                        "The role that is given.",
+                        "The role that is granted.",
                         b -> Read.text(b, "roleRef", "kind") + "/" + Read.text(b, "roleRef", "name"))
                 .age()
                 .wide()
-                .text("Users", "The users who get it.", b -> subjects(b, "User"))
-                .text("Groups", "The groups that get it.", b -> subjects(b, "Group"))
-                .text("ServiceAccounts", "The service accounts that get it.", b -> subjects(b, "ServiceAccount"))
+                .text("Users", "The users that are bound to the role.", b -> subjects(b, "User"))
+                .text("Groups", "The groups that are bound to the role.", b -> subjects(b, "Group"))
+                .text("ServiceAccounts", "The service accounts that are bound to the role.", b -> subjects(b, "ServiceAccount"))
                 .build();
     }
 

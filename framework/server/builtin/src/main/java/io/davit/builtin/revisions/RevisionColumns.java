@@ -16,8 +16,8 @@ final class RevisionColumns {
 
     static TablePrinter controllerRevisions() {
         return Columns.named()
-                .text("Controller", "Whose state it keeps.", RevisionColumns::controller)
-                .number("Revision", "The number of the revision.", r -> Read.integer(r, "revision"))
+                .text("Controller", "The controller that owns the revision.", RevisionColumns::controller)
+                .number("Revision", "The revision number.", r -> Read.integer(r, "revision"))
                 .age()
                 .build();
     }

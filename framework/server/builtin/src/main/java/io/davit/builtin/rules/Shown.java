@@ -132,7 +132,7 @@ public final class Shown {
     }
 
     private static List<ShownField> fields(String type) {
-        return Objects.requireNonNull(TYPES.get(type), () -> "no shape for " + type);
+        return Objects.requireNonNull(TYPES.get(type), () -> "shapes.txt has no entry for " + type);
     }
 
     private static Map<String, List<ShownField>> load() {

@@ -17,13 +17,13 @@ public final class ServiceColumns {
 
     static TablePrinter services() {
         return Columns.named()
-                .text("Type", "How the service is reached.", s -> Read.text(s, "spec", "type"))
-                .text("Cluster-IP", "Its address inside the cluster.", ServiceColumns::clusterAddress)
-                .text("External-IP", "Where it is reached from outside.", ServiceColumns::externalAddress)
-                .text("Port(s)", "Its ports, with node ports behind a colon.", ServiceColumns::ports)
+                .text("Type", "The type of the service.", s -> Read.text(s, "spec", "type"))
+                .text("Cluster-IP", "The cluster IP address.", ServiceColumns::clusterAddress)
+                .text("External-IP", "The external addresses.", ServiceColumns::externalAddress)
+                .text("Port(s)", "The ports, each followed by its node port if it has one.", ServiceColumns::ports)
                 .age()
                 .wide()
-                .text("Selector", "Which pods it leads to.", s -> Read.labels(Read.at(s, "spec", "selector")))
+                .text("Selector", "The label selector for the backing pods.", s -> Read.labels(Read.at(s, "spec", "selector")))
                 .build();
     }
 

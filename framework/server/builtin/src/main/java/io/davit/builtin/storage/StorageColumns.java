@@ -18,51 +18,51 @@ final class StorageColumns {
 
     static TablePrinter volumes() {
         return Columns.named()
-                .text("Capacity", "How much it holds.", v -> Read.textOr("0", v, "spec", "capacity", "storage"))
-                .text("Access Modes", "How it can be mounted.", v -> accessModes(Read.at(v, "spec", "accessModes")))
+                .text("Capacity", "The capacity of the volume.", v -> Read.textOr("0", v, "spec", "capacity", "storage"))
+                .text("Access Modes", "The access modes of the volume.", v -> accessModes(Read.at(v, "spec", "accessModes")))
                 .text(
                         "Reclaim Policy",
-                        "What happens to it when its claim is gone.",
+                        "What happens to the volume when its claim is deleted.",
                         v -> Read.text(v, "spec", "persistentVolumeReclaimPolicy"))
-                .text("Status", "Whether it is bound to a claim.", StorageColumns::phase)
-                .text("Claim", "The claim it is bound to.", StorageColumns::claim)
-                .text("StorageClass", "The class it belongs to.", StorageColumns::className)
+                .text("Status", "The phase of the volume.", StorageColumns::phase)
+                .text("Claim", "The claim to which the volume is bound.", StorageColumns::claim)
+                .text("StorageClass", "The name of the StorageClass.", StorageColumns::className)
                 .text(
                         "VolumeAttributesClass",
-                        "The class of its changeable attributes.",
+                        "The name of the VolumeAttributesClass.",
                         v -> Read.textOr(Read.UNSET, v, "spec", "volumeAttributesClassName"))
-                .text("Reason", "Why it is in that state.", v -> Read.text(v, "status", "reason"))
+                .text("Reason", "The reason for a failure of the volume.", v -> Read.text(v, "status", "reason"))
                 .age()
                 .wide()
                 .text(
                         "VolumeMode",
-                        "Whether it is a filesystem or a block device.",
+                        "The volume mode: Filesystem or Block.",
                         v -> Read.textOr(Read.UNSET, v, "spec", "volumeMode"))
                 .build();
     }
 
     static TablePrinter claims() {
         return Columns.named()
-                .text("Status", "Whether it is bound to a volume.", StorageColumns::phase)
-                .text("Volume", "The volume it is bound to.", c -> Read.text(c, "spec", "volumeName"))
+                .text("Status", "The phase of the claim.", StorageColumns::phase)
+                .text("Volume", "The volume to which the claim is bound.", c -> Read.text(c, "spec", "volumeName"))
                 .text(
                         "Capacity",
-                        "How much its volume holds.",
+                        "The capacity of the bound volume.",
                         c -> bound(c) ? Read.textOr("0", c, "status", "capacity", "storage") : "")
                 .text(
                         "Access Modes",
-                        "How its volume can be mounted.",
+                        "The access modes of the bound volume.",
                         c -> bound(c) ? accessModes(Read.at(c, "status", "accessModes")) : "")
-                .text("StorageClass", "The class of volume it asks for.", StorageColumns::className)
+                .text("StorageClass", "The name of the requested StorageClass.", StorageColumns::className)
                 .text(
                         "VolumeAttributesClass",
-                        "The class of changeable attributes it asks for.",
+                        "The name of the requested VolumeAttributesClass.",
                         c -> Read.textOr(Read.UNSET, c, "spec", "volumeAttributesClassName"))
                 .age()
                 .wide()
                 .text(
                         "VolumeMode",
-                        "Whether it asks for a filesystem or a block device.",
+                        "The requested volume mode: Filesystem or Block.",
                         c -> Read.textOr(Read.UNSET, c, "spec", "volumeMode"))
                 .build();
     }
@@ -106,20 +106,20 @@ final class StorageColumns {
                         c,
                         "storageclass.kubernetes.io/is-default-class",
                         "storageclass.beta.kubernetes.io/is-default-class"))
-                .text("Provisioner", "What makes its volumes.", c -> Read.text(c, "provisioner"))
+                .text("Provisioner", "The provisioner that creates the volumes.", c -> Read.text(c, "provisioner"))
                 .text(
                         "ReclaimPolicy",
-                        "What happens to a volume when its claim is gone.",
+                        "What happens to a volume when its claim is deleted.",
                         c -> Read.textOr("Delete", c, "reclaimPolicy"))
                 .text(
                         "VolumeBindingMode",
-                        "When volumes are made and bound.",
+                        "When volumes are provisioned and bound.",
                         c -> Read.textOr("Immediate", c, "volumeBindingMode"))
                 .column(
                         "AllowVolumeExpansion",
                         "string",
                         "",
-                        "Whether volumes may grow.",
+                        "Whether volumes can be expanded.",
                         (c, now) -> BooleanNode.valueOf(Read.flag(c, "allowVolumeExpansion")))
                 .age()
                 .build();
@@ -127,7 +127,7 @@ final class StorageColumns {
 
     static TablePrinter attributesClasses() {
         return Columns.named(c -> marked(c, "volumeattributesclass.alpha.kubernetes.io/is-default-class"))
-                .text("DriverName", "The driver that knows the attributes.", c -> Read.text(c, "driverName"))
+                .text("DriverName", "The name of the CSI driver.", c -> Read.text(c, "driverName"))
                 .age()
                 .build();
     }
@@ -150,9 +150,9 @@ final class StorageColumns {
                         "name",
                         "The driver that attaches the volume.",
                         (a, now) -> StringNode.valueOf(Read.text(a, "spec", "attacher")))
-                .text("PV", "The volume.", a -> Read.text(a, "spec", "source", "persistentVolumeName"))
-                .text("Node", "The node it is attached to.", a -> Read.text(a, "spec", "nodeName"))
-                .flag("Attached", "Whether it is attached.", a -> Read.flag(a, "status", "attached"))
+                .text("PV", "The name of the PersistentVolume.", a -> Read.text(a, "spec", "source", "persistentVolumeName"))
+                .text("Node", "The node to which the volume is attached.", a -> Read.text(a, "spec", "nodeName"))
+                .flag("Attached", "Whether the volume is attached.", a -> Read.flag(a, "status", "attached"))
                 .age()
                 .build();
     }
@@ -165,18 +165,18 @@ final class StorageColumns {
                         d -> Read.at(d, "spec", "attachRequired").asBoolean(true))
                 .flag(
                         "PodInfoOnMount",
-                        "Whether the driver is told about pods.",
+                        "Whether the driver receives pod information on mount.",
                         d -> Read.flag(d, "spec", "podInfoOnMount"))
                 .flag(
                         "StorageCapacity",
-                        "Whether free capacity is looked at.",
+                        "Whether the scheduler considers the driver's storage capacity.",
                         d -> Read.flag(d, "spec", "storageCapacity"))
-                .text("TokenRequests", "The audiences of tokens that the driver gets.", StorageColumns::audiences)
+                .text("TokenRequests", "The audiences of the service account tokens that the driver receives.", StorageColumns::audiences)
                 .flag(
                         "RequiresRepublish",
-                        "Whether volumes are published again and again.",
+                        "Whether volumes are republished periodically.",
                         d -> Read.flag(d, "spec", "requiresRepublish"))
-                .text("Modes", "The life cycles of its volumes.", StorageColumns::modes)
+                .text("Modes", "The supported volume lifecycle modes.", StorageColumns::modes)
                 .age()
                 .build();
     }
@@ -195,7 +195,7 @@ final class StorageColumns {
         return Columns.named()
                 .integer(
                         "Drivers",
-                        "How many drivers the node has.",
+                        "The number of CSI drivers on the node.",
                         n -> Read.at(n, "spec", "drivers").size())
                 .age()
                 .build();

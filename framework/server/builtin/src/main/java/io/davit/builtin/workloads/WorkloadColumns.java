@@ -14,40 +14,40 @@ final class WorkloadColumns {
         return containers(Columns.named()
                         .text(
                                 "Ready",
-                                "The replicas that are ready, of how many wanted.",
+                                "The number of ready and of desired replicas.",
                                 d -> Read.integer(d, "status", "readyReplicas")
                                         + "/"
                                         + Read.integer(d, "spec", "replicas"))
                         .number(
                                 "Up-to-date",
-                                "The replicas made from the present template.",
+                                "The number of replicas with the current template.",
                                 d -> Read.integer(d, "status", "updatedReplicas"))
                         .number(
                                 "Available",
-                                "The replicas that have been ready for long enough.",
+                                "The number of replicas that have been ready for minReadySeconds.",
                                 d -> Read.integer(d, "status", "availableReplicas"))
                         .age())
-                .text("Selector", "Which pods belong to it.", d -> Selectors.orEmpty(Read.at(d, "spec", "selector")))
+                .text("Selector", "The label selector for the pods.", d -> Selectors.orEmpty(Read.at(d, "spec", "selector")))
                 .build();
     }
 
     static TablePrinter replicaSets() {
         return containers(replicas())
-                .text("Selector", "Which pods belong to it.", r -> Selectors.orNone(Read.at(r, "spec", "selector")))
+                .text("Selector", "The label selector for the pods.", r -> Selectors.orNone(Read.at(r, "spec", "selector")))
                 .build();
     }
 
     static TablePrinter replicationControllers() {
         return containers(replicas())
-                .text("Selector", "Which pods belong to it.", r -> Read.labels(Read.at(r, "spec", "selector")))
+                .text("Selector", "The label selector for the pods.", r -> Read.labels(Read.at(r, "spec", "selector")))
                 .build();
     }
 
     private static Columns replicas() {
         return Columns.named()
-                .integer("Desired", "How many replicas are wanted.", r -> Read.integer(r, "spec", "replicas"))
-                .integer("Current", "How many replicas there are.", r -> Read.integer(r, "status", "replicas"))
-                .integer("Ready", "How many replicas are ready.", r -> Read.integer(r, "status", "readyReplicas"))
+                .integer("Desired", "The desired number of replicas.", r -> Read.integer(r, "spec", "replicas"))
+                .integer("Current", "The current number of replicas.", r -> Read.integer(r, "status", "replicas"))
+                .integer("Ready", "The number of ready replicas.", r -> Read.integer(r, "status", "readyReplicas"))
                 .age();
     }
 
@@ -55,7 +55,7 @@ final class WorkloadColumns {
         return containers(Columns.named()
                         .text(
                                 "Ready",
-                                "The replicas that are ready, of how many wanted.",
+                                "The number of ready and of desired replicas.",
                                 s -> Read.integer(s, "status", "readyReplicas")
                                         + "/"
                                         + Read.integer(s, "spec", "replicas"))
@@ -67,30 +67,30 @@ final class WorkloadColumns {
         return containers(Columns.named()
                         .integer(
                                 "Desired",
-                                "How many nodes should run the pod.",
+                                "The number of nodes that should run the pod.",
                                 d -> Read.integer(d, "status", "desiredNumberScheduled"))
                         .integer(
                                 "Current",
-                                "How many of them run it.",
+                                "The number of nodes that should run the pod and do.",
                                 d -> Read.integer(d, "status", "currentNumberScheduled"))
                         .integer(
                                 "Ready",
-                                "On how many nodes it is ready.",
+                                "The number of nodes on which the pod is ready.",
                                 d -> Read.integer(d, "status", "numberReady"))
                         .integer(
                                 "Up-to-date",
-                                "How many nodes run the present template.",
+                                "The number of nodes that run the current template.",
                                 d -> Read.integer(d, "status", "updatedNumberScheduled"))
                         .integer(
                                 "Available",
-                                "On how many nodes it has been ready for long enough.",
+                                "The number of nodes on which the pod is available.",
                                 d -> Read.integer(d, "status", "numberAvailable"))
                         .text(
                                 "Node Selector",
-                                "Which nodes run the pod.",
+                                "The node selector of the pod template.",
                                 d -> Read.labels(Read.at(d, "spec", "template", "spec", "nodeSelector")))
                         .age())
-                .text("Selector", "Which pods belong to it.", d -> Selectors.orNone(Read.at(d, "spec", "selector")))
+                .text("Selector", "The label selector for the pods.", d -> Selectors.orNone(Read.at(d, "spec", "selector")))
                 .build();
     }
 

@@ -48,8 +48,8 @@ final class EnumTexts {
             return description;
         }
         Map<String, String> texts = texts(definition, field, new HashSet<>(values))
-                .orElseThrow(
-                        () -> new IllegalStateException("enum-texts.yaml does not name " + definition + "." + field));
+                .orElseThrow(() ->
+                        new IllegalStateException("enum-texts.yaml has no entry for " + definition + "." + field));
         List<String> lines = new ArrayList<>();
         lines.add(description.isEmpty() ? "Possible enum values:" : description + "\n\nPossible enum values:");
         for (String value : values) {

@@ -56,7 +56,7 @@ class EnumTextsTest {
         List<String> values = List.of("Up", "Down");
         assertThatThrownBy(() -> texts.withValues("", "io.k8s.api.core.v1.Lift", "direction", values))
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessage("enum-texts.yaml does not name io.k8s.api.core.v1.Lift.direction");
+                .hasMessage("enum-texts.yaml has no entry for io.k8s.api.core.v1.Lift.direction");
     }
 
     @Test

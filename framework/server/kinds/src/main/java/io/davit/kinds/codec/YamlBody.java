@@ -159,7 +159,7 @@ public final class YamlBody {
             levels += start.isFlow() ? depth : 0;
             tooDeep = depth > Json.MAX_DEPTH || levels > MAX_LEVELS;
             if (tooDeep) {
-                throw new Unreadable(depth > Json.MAX_DEPTH ? TOO_DEEP : "yaml: too many lists and maps inside others");
+                throw new Unreadable(depth > Json.MAX_DEPTH ? TOO_DEEP : "yaml: too many nested lists and maps");
             }
         }
         if (last instanceof CollectionEndEvent) {

@@ -58,7 +58,7 @@ final class MessageLayout {
     List<Slot> message(String name) {
         List<Slot> slots = messages.get(name);
         if (slots == null) {
-            throw new IllegalArgumentException("no message is named " + name);
+            throw new IllegalArgumentException("unknown protobuf message " + name);
         }
         return slots;
     }

@@ -30,7 +30,7 @@ public final class OpenApi {
      * Increment this whenever the output for the same resources changes, because clients cache documents by hash for a
      * year.
      */
-    private static final String FORM = "2";
+    private static final String FORM = "3";
 
     private final List<ResourceDefinition> served;
     private final Map<String, Part> parts;

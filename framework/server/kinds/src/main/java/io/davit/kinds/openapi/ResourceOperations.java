@@ -72,7 +72,7 @@ final class ResourceOperations {
     static String builtIn(GroupVersionKind kind) {
         StructType type = TypeTable.get().kind(kind);
         if (type == null) {
-            throw new IllegalArgumentException("no built-in kind is " + kind);
+            throw new IllegalArgumentException("unknown built-in kind " + kind);
         }
         return type.name();
     }

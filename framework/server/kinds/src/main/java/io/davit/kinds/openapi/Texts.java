@@ -28,20 +28,20 @@ final class Texts {
 
     static String of(GoType.Form form) {
         return switch (form) {
-            case TIME -> "A point in time in RFC 3339 form, with whole seconds.";
-            case MICRO_TIME -> "A point in time in RFC 3339 form, with six digits of a second.";
+            case TIME -> "An RFC 3339 timestamp with second precision.";
+            case MICRO_TIME -> "An RFC 3339 timestamp with microsecond precision.";
             case QUANTITY ->
-                "An amount: a decimal number, perhaps with a suffix (m, k, M, G, T, P, E, or Ki, Mi, Gi, Ti, Pi, Ei) or an"
-                        + " exponent. It is answered in canonical form: without a fraction, with the greatest suffix that fits.";
-            case INT_OR_STRING -> "A whole number or a text.";
+                "A quantity: a decimal number with an optional suffix (m, k, M, G, T, P, E, or Ki, Mi, Gi, Ti, Pi, Ei) or"
+                        + " exponent. It is returned in canonical form, with the largest suffix that needs no fractional digits.";
+            case INT_OR_STRING -> "An integer or a string.";
             case RAW_EXTENSION -> "Any object.";
             case FIELDS_V1 ->
-                "A set of fields: f:<name> is a field, k:<keys> a list's element by its keys, v:<value> by its value,"
-                        + " i:<index> by its place; a dot is the thing itself.";
+                "A set of fields. f:<name> is a field; k:<keys>, v:<value> and i:<index> identify a list element"
+                        + " by its keys, value or index; and a dot is the enclosing field or element itself.";
             case JSON -> "Any JSON value.";
             case SCHEMA_OR_ARRAY -> "A schema, or a list of schemas.";
-            case SCHEMA_OR_BOOL -> "A schema, or true or false.";
-            case SCHEMA_OR_STRINGS -> "A schema, or a list of texts.";
+            case SCHEMA_OR_BOOL -> "A schema or a boolean.";
+            case SCHEMA_OR_STRINGS -> "A schema, or a list of strings.";
         };
     }
 }

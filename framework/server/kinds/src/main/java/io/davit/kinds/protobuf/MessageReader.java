@@ -253,7 +253,7 @@ final class MessageReader {
             Envelope envelope = Envelope.read(bytes);
             StructType type = TypeTable.get().kind(envelope.kind());
             if (type == null) {
-                throw new MalformedException("no kind is known as " + envelope.kind());
+                throw new MalformedException("unknown kind " + envelope.kind());
             }
             return envelope.object(this, type);
         }

@@ -132,7 +132,7 @@ public final class Protobuf {
     static StructType type(GroupVersionKind kind) {
         @Nullable StructType type = TypeTable.get().kind(kind);
         if (type == null) {
-            throw new IllegalArgumentException(kind + " has no protobuf form");
+            throw new IllegalArgumentException(kind + " has no protobuf encoding");
         }
         return type;
     }

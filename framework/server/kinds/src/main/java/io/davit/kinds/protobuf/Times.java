@@ -48,7 +48,7 @@ final class Times {
         try {
             time = StoredTimes.parse(text);
         } catch (DateTimeException e) {
-            throw new IllegalArgumentException("\"" + text + "\" is no time", e);
+            throw new IllegalArgumentException("\"" + text + "\" is not a valid timestamp", e);
         }
         out.varint(micro ? time.getNano() / 1000 * 1000 : 0);
         out.tag(2, WireReader.VARINT);

@@ -7,8 +7,8 @@ public final class TablePrinters {
 
     private static final TablePrinter CREATED_AT = Columns.named().createdAt().build();
     private static final TablePrinter SCALE = Columns.named()
-            .integer("Desired", "How many replicas are wanted.", s -> Read.integer(s, "spec", "replicas"))
-            .integer("Available", "How many replicas there are.", s -> Read.integer(s, "status", "replicas"))
+            .integer("Desired", "The desired number of replicas.", s -> Read.integer(s, "spec", "replicas"))
+            .integer("Available", "The current number of replicas.", s -> Read.integer(s, "status", "replicas"))
             .age()
             .build();
 

@@ -30,7 +30,7 @@ public final class BuiltInSchemas {
     public static Schema of(GroupVersionKind kind) {
         StructType type = TypeTable.get().kind(kind);
         if (type == null) {
-            throw new IllegalArgumentException("no type is known for " + kind);
+            throw new IllegalArgumentException("no Go type is registered for " + kind);
         }
         return of(type);
     }

@@ -52,7 +52,7 @@ public final class TypeTable {
     public StructType required(String definition) {
         StructType type = reader.struct(definition);
         if (type == null) {
-            throw new IllegalArgumentException("no struct is named " + definition);
+            throw new IllegalArgumentException("unknown struct " + definition);
         }
         return type;
     }

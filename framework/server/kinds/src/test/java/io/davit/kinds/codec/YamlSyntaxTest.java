@@ -117,7 +117,7 @@ class YamlSyntaxTest {
         String one = "[".repeat(depth - 1) + "]".repeat(depth - 1) + ",";
         byte[] text = ("[" + one.repeat(3_000_000 / one.length()) + "]").getBytes(StandardCharsets.UTF_8);
         assertThat(seconds(() -> assertThatThrownBy(() -> YamlBody.read(text))
-                        .hasMessage("yaml: too many lists and maps inside others")))
+                        .hasMessage("yaml: too many nested lists and maps")))
                 .isLessThan(30);
     }
 

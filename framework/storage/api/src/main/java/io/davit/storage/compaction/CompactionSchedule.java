@@ -107,7 +107,7 @@ public final class CompactionSchedule implements AutoCloseable {
             }
             store.remember(notes.write(clock.instant()));
         } catch (StoreException e) {
-            LOG.log(Level.WARNING, "compaction failed, will try again: " + e.getMessage(), e);
+            LOG.log(Level.WARNING, "compaction failed and will be retried: " + e.getMessage(), e);
         }
     }
 }

@@ -48,7 +48,7 @@ record Image(long revision, long compacted, List<Entry> before, List<Change> log
         } catch (IOException e) {
             throw new StoreException(
                     "cannot write a checkpoint into " + directory + ": " + e
-                            + "; name a directory that does not exist yet",
+                            + "; specify a directory that does not exist yet",
                     e);
         }
     }
@@ -74,7 +74,8 @@ record Image(long revision, long compacted, List<Entry> before, List<Change> log
             }
             return new Image(revision, compacted, before, log);
         } catch (IOException e) {
-            throw new StoreException(directory + " holds no readable checkpoint of the in-memory engine: " + e, e);
+            throw new StoreException(
+                    directory + " does not contain a readable checkpoint of the in-memory store: " + e, e);
         }
     }
 

@@ -283,6 +283,6 @@ public final class MemoryStore implements Store {
     }
 
     private static StoreException closedException() {
-        return new StoreException("the store is closed; open it again to go on");
+        return new StoreException("the store is closed");
     }
 }

@@ -93,7 +93,7 @@ public final class Watches {
     public void requireNotTelling() {
         if (telling.isHeldByCurrentThread()) {
             throw new StoreException(
-                    "a watch listener must not write to the store that tells it; write from another thread");
+                    "a watch listener must not write to the store that it watches; write from another thread");
         }
     }
 
@@ -166,7 +166,10 @@ public final class Watches {
             try {
                 listener.failed(cause);
             } catch (RuntimeException e) {
-                LOG.log(Level.WARNING, "a watch listener failed while told that its watch of " + prefix + " ended", e);
+                LOG.log(
+                        Level.WARNING,
+                        "a listener threw an exception while handling the end of its watch of " + prefix,
+                        e);
             }
         }
 

@@ -39,6 +39,6 @@ class MemoryStoreTest extends StoreContract {
         assertThatThrownBy(() -> MemoryStore.open(scratch))
                 .isInstanceOf(StoreException.class)
                 .hasMessageContaining(scratch.toString())
-                .hasMessageContaining("no readable checkpoint");
+                .hasMessageContaining("does not contain a readable checkpoint");
     }
 }

@@ -7,7 +7,7 @@ public final class DamagedException extends StoreException {
 
     private static final long serialVersionUID = 1L;
 
-    private static final String ADVICE = "; put a copy in its place, or open it up to its last readable revision";
+    private static final String ADVICE = "; restore a snapshot, or recover the data up to its last readable revision";
 
     private final String problem;
 

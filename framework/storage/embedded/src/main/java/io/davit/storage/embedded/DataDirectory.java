@@ -126,7 +126,7 @@ final class DataDirectory implements AutoCloseable {
         try {
             lock.close();
         } catch (IOException e) {
-            throw new StoreException("cannot release " + path + ": " + e, e);
+            throw new StoreException("cannot unlock " + path + ": " + e, e);
         } finally {
             IN_USE.remove(path);
         }
@@ -134,7 +134,8 @@ final class DataDirectory implements AutoCloseable {
 
     static StoreException unusable(Path path, IOException e) {
         return new StoreException(
-                "cannot use " + path + " for data: " + reason(e) + "; name a directory that this user can write to", e);
+                "cannot use " + path + " for data: " + reason(e) + "; specify a directory that this user can write to",
+                e);
     }
 
     private static Path existing(Path directory) {
@@ -142,10 +143,11 @@ final class DataDirectory implements AutoCloseable {
             Files.createDirectories(directory);
             return directory.toRealPath();
         } catch (FileAlreadyExistsException e) {
-            throw new StoreException("cannot use " + directory + " for data: it is a file; name a directory", e);
+            throw new StoreException("cannot use " + directory + " for data: it is a file; specify a directory", e);
         } catch (IOException e) {
             throw new StoreException(
-                    "cannot create " + directory + ": " + reason(e) + "; name a directory that this user can write to",
+                    "cannot create " + directory + ": " + reason(e)
+                            + "; specify a directory that this user can write to",
                     e);
         }
     }
@@ -162,8 +164,8 @@ final class DataDirectory implements AutoCloseable {
                     .sorted()
                     .toList();
             if (!others.isEmpty()) {
-                throw new StoreException(path + " is not a Davit data directory and not empty (it has "
-                        + others.getFirst() + "); name an empty one");
+                throw new StoreException(path + " is not a Davit data directory and not empty (it contains "
+                        + others.getFirst() + "); specify an empty directory");
             }
         }
     }
@@ -179,12 +181,14 @@ final class DataDirectory implements AutoCloseable {
     private static void refuseOtherFormats(Path path, String found) {
         if (!found.matches(NAME + "\\d{1,9}")) {
             throw new StoreException(
-                    path + " is not a Davit data directory: its file 'format' is not Davit's; name another directory");
+                    path
+                            + " is not a Davit data directory: its 'format' file was not written by Davit; specify another directory");
         }
         int format = Integer.parseInt(found.substring(NAME.length()));
         if (format != FORMAT) {
-            throw new StoreException(path + " has data of format " + format + ", this Davit reads format " + FORMAT
-                    + "; use the Davit that wrote it, or a newer one");
+            throw new StoreException(
+                    path + " has data of format " + format + ", but this version of Davit reads format " + FORMAT
+                            + "; use the version that wrote it, or a newer one");
         }
     }
 
@@ -217,7 +221,7 @@ final class DataDirectory implements AutoCloseable {
     }
 
     private static StoreException inUse(Path path) {
-        return new StoreException(path + " is in use by another Davit; stop that one, or name another directory");
+        return new StoreException(path + " is in use by another Davit process; stop it, or specify another directory");
     }
 
     private static String reason(IOException e) {

@@ -41,7 +41,7 @@ final class DiskSpace implements Sequencer.Space {
             return free >= rocks.unwritten() + merge ? null : shortage(free, merge);
         } catch (IOException | RocksDBException e) {
             return new StoreException(
-                    "cannot tell how much space is left for " + directory.path() + ": " + e + "; check the disk", e);
+                    "cannot determine the free disk space for " + directory.path() + ": " + e + "; check the disk", e);
         }
     }
 
@@ -75,6 +75,6 @@ final class DiskSpace implements Sequencer.Space {
     private StoreException full(long free, long reserve) {
         return new StoreException(
                 "the disk of " + directory.path() + " is full: " + (free >> 10) + " KiB are free, " + (reserve >> 10)
-                        + " KiB are kept in reserve; free some space to write again (deletions are still taken)");
+                        + " KiB must stay in reserve; free some space to resume writes (deletions are still accepted)");
     }
 }

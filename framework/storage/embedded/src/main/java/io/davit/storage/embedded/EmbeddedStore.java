@@ -146,7 +146,7 @@ public final class EmbeddedStore implements Store {
         try {
             boolean create = directory.isNew();
             if (!create && before > 0) {
-                throw new StoreException(path + " holds objects already: name a new directory");
+                throw new StoreException(path + " already contains a store; specify a new directory");
             }
             if (!create) {
                 refuseShortened(directory);
@@ -273,7 +273,8 @@ public final class EmbeddedStore implements Store {
             DataDirectory.finish(copy);
         } catch (IOException e) {
             throw new StoreException(
-                    "cannot write a checkpoint into " + copy + ": " + e + "; name a directory that does not exist yet",
+                    "cannot write a checkpoint into " + copy + ": " + e
+                            + "; specify a directory that does not exist yet",
                     e);
         }
     }
@@ -329,7 +330,7 @@ public final class EmbeddedStore implements Store {
         long complete = Math.max(Math.max(1, compacted), newest - MOST_UNFLUSHED);
         long missing = rocks.iterate(rows -> firstMissing(rows, complete + 1, newest));
         if (missing != 0) {
-            throw damaged(directory, "revision " + missing + " is missing, though " + newest + " is there");
+            throw damaged(directory, "revision " + missing + " is missing, although revision " + newest + " exists");
         }
         mark.advance(newest);
         return new Horizon(newest, compacted);
@@ -340,7 +341,7 @@ public final class EmbeddedStore implements Store {
         try (NewestMark mark = NewestMark.open(directory.mark())) {
             Contents found = Contents.in(directory.database());
             if (found.isBehind(mark.contents())) {
-                throw damaged(directory, Contents.file(directory.database()) + " is missing or shorter than it was");
+                throw damaged(directory, Contents.file(directory.database()) + " is missing or truncated");
             }
         }
     }
@@ -348,9 +349,9 @@ public final class EmbeddedStore implements Store {
     private static String damagedLog(DataDirectory directory) {
         try {
             Path log = LogFiles.damaged(directory.database());
-            return log == null ? "its log is missing, and what is left" : log.toString();
+            return log == null ? "the write-ahead log is missing, and the remaining data" : log.toString();
         } catch (IOException e) {
-            return "its log cannot be read (" + e + "), and what is left";
+            return "the write-ahead log cannot be read (" + e + "), and the remaining data";
         }
     }
 
@@ -380,10 +381,10 @@ public final class EmbeddedStore implements Store {
                 ? "the disk of " + directory.path() + " is full: " + e.getMessage()
                 : "cannot write to " + directory.path() + ": " + e.getMessage();
         String until = Rocks.isDiskFull(e)
-                ? "soon after there is room again"
-                : "when the disk is well and the store is opened again";
+                ? "shortly after space is freed"
+                : "after the disk is repaired and the store is reopened";
         return new StoreException(
-                what + "; nothing acknowledged is lost and reads go on; writes are taken " + until, e);
+                what + "; no acknowledged write is lost and reads still work; writes resume " + until, e);
     }
 
     private static StoreException unopenable(DataDirectory directory, RocksDBException e) {

@@ -36,7 +36,7 @@ public final class NativeLibrary {
         String packed = Environment.getJniLibraryFileName("rocksdb");
         try (InputStream library = RocksDB.class.getClassLoader().getResourceAsStream(packed)) {
             if (library == null) {
-                throw new StoreException("RocksDB has no library for this machine: " + packed + " is missing");
+                throw new StoreException("RocksDB has no native library for this platform: " + packed + " is missing");
             }
             Files.createDirectories(directory);
             Files.copy(library, directory.resolve(packed), StandardCopyOption.REPLACE_EXISTING);
@@ -52,7 +52,7 @@ public final class NativeLibrary {
                 Files.deleteIfExists(unpacked);
             }
         } catch (IOException e) {
-            LOG.log(Level.DEBUG, "the unpacked native library stays until this process ends", e);
+            LOG.log(Level.DEBUG, "cannot delete the extracted native library until this process exits", e);
         }
     }
 

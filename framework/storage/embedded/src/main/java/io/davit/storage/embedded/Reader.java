@@ -127,7 +127,7 @@ final class Reader {
         byte[] value = db.get(at, row);
         if (value == null) {
             throw new RocksDBException(
-                    "revision " + revision + " of " + key + " is in the log but not among the versions");
+                    "revision " + revision + " of " + key + " is in the change log, but its value is missing");
         }
         return Rows.version(row, value).entry();
     }

@@ -28,12 +28,13 @@ final class Restore {
 
     static EmbeddedStore.Restored of(Path copy, Path into) {
         if (!Files.isRegularFile(copy.resolve("format")) || !Files.isDirectory(copy.resolve("db"))) {
-            throw new StoreException(copy + " is no copy of a store; name a directory that holds one");
+            throw new StoreException(
+                    copy + " is not a snapshot of the embedded store; specify a directory that contains one");
         }
         try (DataDirectory directory = DataDirectory.take(into)) {
             return new Restore(copy, directory).run();
         } catch (IOException e) {
-            throw new StoreException("cannot put " + copy + " into " + into + ": " + e, e);
+            throw new StoreException("cannot restore " + copy + " into " + into + ": " + e, e);
         }
     }
 

@@ -301,7 +301,7 @@ final class Rocks implements AutoCloseable {
     }
 
     static StoreException closedException() {
-        return new StoreException("the store is closed; open it again to go on");
+        return new StoreException("the store is closed");
     }
 
     static boolean isDiskFull(RocksDBException e) {
@@ -322,7 +322,7 @@ final class Rocks implements AutoCloseable {
         }
         return new StoreException(
                 "cannot use the data in " + directory + ": " + e.getMessage()
-                        + "; check the disk, or put a copy in its place",
+                        + "; check the disk, or restore a snapshot",
                 e);
     }
 }

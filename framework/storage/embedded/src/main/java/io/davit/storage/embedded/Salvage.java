@@ -33,7 +33,7 @@ final class Salvage {
         try (DataDirectory directory = DataDirectory.take(path)) {
             return new Salvage(directory).run();
         } catch (IOException e) {
-            throw new StoreException("cannot mend the data in " + path + ": " + e + "; restore a copy of it", e);
+            throw new StoreException("cannot recover the data in " + path + ": " + e + "; restore a snapshot", e);
         }
     }
 
@@ -51,14 +51,14 @@ final class Salvage {
         } catch (RocksDBException | StoreException e) {
             putBack(kept);
             throw new StoreException(
-                    "the data in " + directory.path() + " cannot be opened up to any revision: " + e.getMessage()
-                            + "; restore a copy of it",
+                    "the data in " + directory.path() + " cannot be recovered to any revision: " + e.getMessage()
+                            + "; restore a snapshot",
                     e);
         }
         NewestMark.create(directory.mark(), 1);
         directory.sync();
-        return "the damaged data in " + directory.path() + " is open as it was at revision " + last
-                + (acknowledged > last ? "; " + (last + 1) + " to " + acknowledged + " are lost" : "")
+        return "the damaged data in " + directory.path() + " was recovered to revision " + last
+                + (acknowledged > last ? "; revisions " + (last + 1) + " to " + acknowledged + " are lost" : "")
                 + ". The damaged files are kept in " + kept;
     }
 
@@ -123,7 +123,7 @@ final class Salvage {
         try {
             rows.delete(row);
         } catch (RocksDBException e) {
-            throw new IllegalStateException("cannot assemble rows in memory", e);
+            throw new IllegalStateException("cannot build a RocksDB write batch", e);
         }
     }
 

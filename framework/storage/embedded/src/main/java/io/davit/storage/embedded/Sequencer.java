@@ -210,9 +210,7 @@ final class Sequencer implements AutoCloseable {
         } catch (StoreException e) {
             fail(writes, e);
         } catch (RuntimeException | Error e) {
-            fail(
-                    writes,
-                    new StoreException("the store failed and takes no more writes until it is opened again: " + e, e));
+            fail(writes, new StoreException("the store failed and rejects writes until it is reopened: " + e, e));
             throw e;
         }
     }
@@ -264,14 +262,14 @@ final class Sequencer implements AutoCloseable {
     private void tellRefusing(StoreException reason) {
         if (!refusing) {
             refusing = true;
-            LOG.log(Level.WARNING, "writes are refused: " + reason.getMessage());
+            LOG.log(Level.WARNING, "rejecting writes: " + reason.getMessage());
         }
     }
 
     private void tellTaking(Change written) {
         if (refusing && written.entry() != null) {
             refusing = false;
-            LOG.log(Level.WARNING, "writes are taken again: there is room on the disk");
+            LOG.log(Level.WARNING, "accepting writes again: disk space is available");
         }
     }
 

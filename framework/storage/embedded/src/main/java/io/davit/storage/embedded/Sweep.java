@@ -60,7 +60,7 @@ final class Sweep {
             rows.put(Rows.SWEPT, Rows.number(swept));
             rocks.writeLazily(rows);
         } catch (RocksDBException e) {
-            throw new IllegalStateException("cannot assemble rows in memory", e);
+            throw new IllegalStateException("cannot build a RocksDB write batch", e);
         }
     }
 }

@@ -64,7 +64,7 @@ class RefusalTest {
     @Test
     void refusesAFile() throws IOException {
         Path file = Files.writeString(scratch.resolve("file"), "x");
-        assertRefused(file, "cannot use " + file + " for data: it is a file; name a directory");
+        assertRefused(file, "cannot use " + file + " for data: it is a file; specify a directory");
     }
 
     @Test
@@ -73,7 +73,7 @@ class RefusalTest {
         assertRefused(
                 file.resolve("data"),
                 "cannot create " + file.resolve("data"),
-                "name a directory that this user can write to");
+                "specify a directory that this user can write to");
     }
 
     @Test
@@ -85,9 +85,9 @@ class RefusalTest {
                     disk.path(),
                     "cannot use " + disk.path() + " for data",
                     "Read-only",
-                    "name a directory that this user can write to");
+                    "specify a directory that this user can write to");
             assertRefused(
-                    disk.path().resolve("data"), "cannot create ", "name a directory that this user can write to");
+                    disk.path().resolve("data"), "cannot create ", "specify a directory that this user can write to");
         }
     }
 
@@ -96,14 +96,15 @@ class RefusalTest {
         Files.writeString(scratch.resolve("holiday.jpg"), "x");
         assertRefused(
                 scratch,
-                scratch + " is not a Davit data directory and not empty (it has holiday.jpg); name an empty one");
+                scratch
+                        + " is not a Davit data directory and not empty (it contains holiday.jpg); specify an empty directory");
         assertThat(filesOf(scratch)).containsExactly("holiday.jpg");
     }
 
     @Test
     void refusesADirectoryWithAForeignFormatFile() throws IOException {
         Files.writeString(scratch.resolve("format"), "QCOW2");
-        assertRefused(scratch, "is not a Davit data directory: its file 'format' is not Davit's");
+        assertRefused(scratch, "is not a Davit data directory: its 'format' file was not written by Davit");
     }
 
     @Test
@@ -113,7 +114,7 @@ class RefusalTest {
         assertRefused(
                 scratch,
                 scratch
-                        + " has data of format 2, this Davit reads format 1; use the Davit that wrote it, or a newer one");
+                        + " has data of format 2, but this version of Davit reads format 1; use the version that wrote it, or a newer one");
         Files.writeString(scratch.resolve("format"), "davit-store 1\n");
         assertHolds(scratch, 3);
     }
@@ -123,7 +124,8 @@ class RefusalTest {
     @Test
     void refusesASecondStoreInTheSameProcess() {
         try (EmbeddedStore store = EmbeddedStore.open(scratch)) {
-            assertRefused(scratch, scratch + " is in use by another Davit; stop that one, or name another directory");
+            assertRefused(
+                    scratch, scratch + " is in use by another Davit process; stop it, or specify another directory");
             assertRefused(scratch.resolve("../" + scratch.getFileName()), "is in use by another Davit");
             assertThat(store.compareAndSet("/a", 0, new byte[0])).isInstanceOf(Outcome.Committed.class);
         }
@@ -138,7 +140,7 @@ class RefusalTest {
             // A refused open in this process must not give the lock away.
             assertRefused(data, "is in use by another Davit");
             assertThat(report(libraries, data))
-                    .isEqualTo(data + " is in use by another Davit; stop that one, or name another directory");
+                    .isEqualTo(data + " is in use by another Davit process; stop it, or specify another directory");
             assertThat(store.revision()).isEqualTo(1);
         }
         assertThat(report(libraries, data)).isEqualTo("opened at revision 1");
@@ -199,8 +201,8 @@ class RefusalTest {
         assertRefused(
                 scratch,
                 "the data in " + scratch
-                        + " is damaged: revision 4 is missing, though 6 is there; put a copy in its place, or"
-                        + " open it up to its last readable revision");
+                        + " is damaged: revision 4 is missing, although revision 6 exists; restore a snapshot, or"
+                        + " recover the data up to its last readable revision");
     }
 
     @Test
@@ -208,7 +210,7 @@ class RefusalTest {
         writeFlushed(scratch);
         Files.delete(scratch.resolve("newest"));
         Files.delete(database("CURRENT"));
-        assertRefused(scratch, "the data in " + scratch + " is damaged", "put a copy in its place");
+        assertRefused(scratch, "the data in " + scratch + " is damaged", "restore a snapshot");
     }
 
     @Test
@@ -269,7 +271,7 @@ class RefusalTest {
             assertThatExceptionOfType(StoreException.class)
                     .isThrownBy(() -> store.compareAndSet("/b", 0, new byte[1000]))
                     .withMessageContaining("the disk of " + disk.path().resolve("data") + " is full")
-                    .withMessageContaining("free some space to write again");
+                    .withMessageContaining("free some space to resume writes");
             assertThat(store.get("/a").map(Entry::modRevision)).contains(a);
             assertThat(store.get("/b")).isEmpty();
             assertThat(store.revision()).isEqualTo(a);
@@ -295,7 +297,7 @@ class RefusalTest {
                     full = e;
                 }
             }
-            assertThat(full).hasMessageContaining("kept in reserve");
+            assertThat(full).hasMessageContaining("must stay in reserve");
             for (int i = 0; i < revisions.size(); i++) {
                 committed(store.compareAndSet("/k/" + i, revisions.get(i), null));
             }
@@ -333,7 +335,7 @@ class RefusalTest {
                 }
                 assertThat(refusal)
                         .hasMessageContaining("the disk of " + data + " is full")
-                        .hasMessageContaining("nothing acknowledged is lost");
+                        .hasMessageContaining("no acknowledged write is lost");
                 assertThat(acknowledged).isGreaterThan(500);
                 assertThat(store.list("/k/", null, 0, 0).entries()).hasSize(acknowledged);
                 assertThatExceptionOfType(StoreException.class)
@@ -368,7 +370,7 @@ class RefusalTest {
             try {
                 return write.get();
             } catch (StoreException e) {
-                assertThat(e).hasMessageContaining("is full").hasMessageContaining("soon after there is room again");
+                assertThat(e).hasMessageContaining("is full").hasMessageContaining("shortly after space is freed");
                 LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
             }
         }
@@ -396,8 +398,8 @@ class RefusalTest {
                 assertThatExceptionOfType(StoreException.class)
                         .isThrownBy(() -> store.compareAndSet(key, 0, new byte[1]))
                         .withMessage("cannot write to " + scratch
-                                + ": fdatasync: Input/output error; nothing acknowledged is lost and reads go"
-                                + " on; writes are taken when the disk is well and the store is opened again");
+                                + ": fdatasync: Input/output error; no acknowledged write is lost and reads still"
+                                + " work; writes resume after the disk is repaired and the store is reopened");
             }
             assertThat(store.revision()).isEqualTo(b);
             assertThat(store.get("/c")).isEmpty();
@@ -444,8 +446,8 @@ class RefusalTest {
     private static void assertFull(Supplier<Outcome> write) {
         assertThatExceptionOfType(StoreException.class)
                 .isThrownBy(write::get)
-                .withMessageContaining("nothing acknowledged is lost")
-                .withMessageContaining("soon after there is room again");
+                .withMessageContaining("no acknowledged write is lost")
+                .withMessageContaining("shortly after space is freed");
     }
 
     private static void failAfter(AtomicInteger left, Rocks rocks, WriteBatch rows, boolean writtenNevertheless)
@@ -462,7 +464,7 @@ class RefusalTest {
     // Words of the tests
 
     private void assertDamaged() {
-        assertRefused(scratch, "the data in " + scratch + " is damaged", "put a copy in its place");
+        assertRefused(scratch, "the data in " + scratch + " is damaged", "restore a snapshot");
         // The refusal has let go of the directory.
         assertRefused(scratch, "the data in " + scratch + " is damaged");
     }

@@ -74,7 +74,7 @@ class RestoreTest {
     void refusesWhatIsNoCopyAndWhatIsInUse() {
         assertThatExceptionOfType(StoreException.class)
                 .isThrownBy(() -> EmbeddedStore.restore(scratch, data))
-                .withMessageContaining(scratch + " is no copy of a store");
+                .withMessageContaining(scratch + " is not a snapshot of the embedded store");
         try (EmbeddedStore store = EmbeddedStore.open(data)) {
             assertThatExceptionOfType(StoreException.class)
                     .isThrownBy(() -> EmbeddedStore.restore(copy, data))

@@ -69,7 +69,7 @@ class SalvageTest {
             rocks.writeDurably(rows);
         }
         assertGoesOnWith(30, 30);
-        assertThat(said.getFirst()).contains("as it was at revision 31; 32 to 61 are lost");
+        assertThat(said.getFirst()).contains("recovered to revision 31; revisions 32 to 61 are lost");
     }
 
     @ParameterizedTest
@@ -86,7 +86,7 @@ class SalvageTest {
             assertThat(store.list("/k/", null, 0, 0).entries()).hasSize(KEYS);
         } catch (StoreException e) {
             assertThat(e)
-                    .hasMessageContaining("cannot be opened up to any revision")
+                    .hasMessageContaining("cannot be recovered to any revision")
                     .hasMessageContaining("restore");
             assertThat(data.resolve("damaged-1")).doesNotExist();
         }

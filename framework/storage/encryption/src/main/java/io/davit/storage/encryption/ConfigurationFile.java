@@ -91,8 +91,8 @@ final class ConfigurationFile {
             throw wrong(
                     file,
                     at == null || at.getLineNr() < 1
-                            ? "it is no YAML"
-                            : "it is no YAML at line " + at.getLineNr() + ", column " + at.getColumnNr());
+                            ? "invalid YAML"
+                            : "invalid YAML at line " + at.getLineNr() + ", column " + at.getColumnNr());
         }
     }
 
@@ -104,13 +104,13 @@ final class ConfigurationFile {
             String text = encoding.newDecoder().decode(ByteBuffer.wrap(content)).toString();
             return !text.isEmpty() && text.charAt(0) == MARK ? text.substring(1) : text;
         } catch (CharacterCodingException e) {
-            StoreException wrong = wrong(file, "it is not in UTF-8: save it again with this encoding");
+            StoreException wrong = wrong(file, "it is not encoded in UTF-8; save it with that encoding");
             wrong.initCause(e);
             throw wrong;
         }
     }
 
     private static StoreException wrong(Path file, String what) {
-        return new StoreException("the encryption configuration " + file + " is wrong: " + what);
+        return new StoreException("the encryption configuration " + file + " is invalid: " + what);
     }
 }

@@ -137,7 +137,8 @@ final class EncryptedStore extends ForwardingStore {
                             ? entry
                             : new Entry(entry.key(), value, entry.createRevision(), entry.modRevision());
                 } catch (GeneralSecurityException e) {
-                    problem = "it was changed, or " + writer(stored) + " is another key now (" + e.getMessage() + ")";
+                    problem = "the value was modified, or the secret of " + writer(stored) + " has changed ("
+                            + e.getMessage() + ")";
                 }
             }
         }
@@ -152,8 +153,8 @@ final class EncryptedStore extends ForwardingStore {
 
     private static String withoutProvider(byte[] stored) {
         return startsWith(stored, ENCRYPTED)
-                ? "no provider of the configuration can read it, it was written by " + writer(stored)
-                : "it is not encrypted, and the configuration has no provider identity for it";
+                ? "no configured provider can decrypt the value, which was written by " + writer(stored)
+                : "the value is not encrypted, and the identity provider is not configured for its resource";
     }
 
     private static boolean wrote(Provider provider, byte[] stored) {

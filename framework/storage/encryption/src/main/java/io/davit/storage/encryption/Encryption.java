@@ -82,13 +82,13 @@ public final class Encryption implements AutoCloseable {
                 read = now;
                 Configuration before = configuration;
                 configuration = ConfigurationFile.parse(file, now);
-                LOG.log(Level.INFO, "took over a change of {0}", file);
+                LOG.log(Level.INFO, "reloaded the encryption configuration {0}", file);
                 Thread.ofVirtual().name("close-encryption").start(() -> retire(before));
             }
         } catch (StoreException e) {
             // An unreadable file is probably being replaced, so it is retried. An invalid one is logged once.
             if (!(e.getCause() instanceof IOException)) {
-                LOG.log(Level.WARNING, "{0}. What was read before goes on", e.getMessage());
+                LOG.log(Level.WARNING, "{0}. The previous configuration stays in effect", e.getMessage());
             }
         }
     }

@@ -43,7 +43,7 @@ final class ProviderReader {
                     .invalid(
                             entry.path(),
                             given.isEmpty()
-                                    ? "names no provider; write identity: {} for none"
+                                    ? "must specify a provider; use identity: {} for no encryption"
                                     : "more than one provider specified in a single element, should split into different list elements");
             return List.of();
         }
@@ -83,7 +83,7 @@ final class ProviderReader {
         try {
             secret = Base64.getDecoder().decode(text.strip());
         } catch (IllegalArgumentException e) {
-            key.errors().invalid(key.at("secret"), "must be in base64");
+            key.errors().invalid(key.at("secret"), "must be base64-encoded");
             return new byte[0];
         }
         if (algorithm.lengths().contains(secret.length)) {
@@ -95,8 +95,8 @@ final class ProviderReader {
                 .invalid(
                         key.at("secret"),
                         "must be " + wanted + " bytes in base64, not " + secret.length
-                                + (echoed ? " (the last one is a line break, as echo adds it)" : "")
-                                + "; head -c 32 /dev/urandom | base64 makes one");
+                                + (echoed ? " (the last byte is a line break, probably added by echo)" : "")
+                                + "; generate a key with head -c 32 /dev/urandom | base64");
         return new byte[0];
     }
 
@@ -104,9 +104,7 @@ final class ProviderReader {
         int before = section.errors().causes().size();
         if (!section.text("apiVersion").equals("v2")) {
             section.errors()
-                    .invalid(
-                            section.at("apiVersion"),
-                            "must be v2: version 1, which is meant without it, is not supported");
+                    .invalid(section.at("apiVersion"), "must be v2: KMS v1, which is the default, is not supported");
         }
         String name = section.requiredText("name");
         if (name.contains(":")) {
@@ -141,7 +139,7 @@ final class ProviderReader {
         } catch (UnreadableException e) {
             // reported below
         }
-        section.errors().invalid(section.at("timeout"), text, "must be a positive time such as 3s");
+        section.errors().invalid(section.at("timeout"), text, "must be a positive duration such as 3s");
         return TIMEOUT;
     }
 }

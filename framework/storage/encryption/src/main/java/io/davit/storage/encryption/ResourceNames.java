@@ -70,7 +70,7 @@ final class ResourceNames {
             return "must be in lower case";
         }
         if (name.contains("/")) {
-            return "subresources are kept with their resource: name that, such as secrets or deployments.apps";
+            return "subresources are stored with their resource; specify the resource, such as secrets or deployments.apps";
         }
         if (name.endsWith(".extensions")) {
             return "'extensions' group has been removed and cannot be used for encryption";

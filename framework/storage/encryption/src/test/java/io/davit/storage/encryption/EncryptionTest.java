@@ -117,8 +117,9 @@ class EncryptionTest {
 
             assertThatThrownBy(entry::value)
                     .isInstanceOf(StoreException.class)
-                    .hasMessage("unable to transform key \"" + ONE
-                            + "\": it is not encrypted, and the configuration has no provider identity for it");
+                    .hasMessage(
+                            "unable to transform key \"" + ONE
+                                    + "\": the value is not encrypted, and the identity provider is not configured for its resource");
         }
     }
 
@@ -136,8 +137,8 @@ class EncryptionTest {
 
             assertThatThrownBy(() -> entries.getFirst().value())
                     .isInstanceOf(StoreException.class)
-                    .hasMessageStartingWith("unable to transform key \"" + ONE + "\": it was changed, or"
-                            + " k8s:enc:aesgcm:v1:key1: is another key now");
+                    .hasMessageStartingWith("unable to transform key \"" + ONE
+                            + "\": the value was modified, or the secret of" + " k8s:enc:aesgcm:v1:key1: has changed");
             assertThat(new String(entries.getLast().value(), UTF_8)).isEqualTo("two");
         }
     }
@@ -177,7 +178,7 @@ class EncryptionTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             {kind: Secret} | `apiVersion: Unsupported value: "": supported values: "apiserver.config.k8s.io/v1"; kind: Unsupported value: "Secret": supported values: "EncryptionConfiguration"; resources: Required value: at least one is required`
-            resources: [\\n  secret: hidden | `it is no YAML at line 2, column 17`
+            resources: [\\n  secret: hidden | `invalid YAML at line 2, column 17`
             [] | `resources[0].resources: Required value: at least one is required`
             ['*'] | `resources[0].resources[0]: Invalid value: "*": use '*.' to encrypt all the resources from core API group or *.* to encrypt all resources`
             [Secrets] | `resources[0].resources[0]: Invalid value: "Secrets": must be in lower case`
@@ -191,13 +192,13 @@ class EncryptionTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             {aesgcm: {}} | `.aesgcm.keys: Required value: at least one is required`
-            {aesgcm: {keys: [{name: a, secret: aGlkZGVu}]}} | `.aesgcm.keys[0].secret: Invalid value: must be 16 or 24 or 32 bytes in base64, not 6; head -c 32 /dev/urandom | base64 makes one`
-            {aescbc: {keys: [{secret: '&hidden'}]}} | `.aescbc.keys[0].name: Required value; resources[0].providers[0].aescbc.keys[0].secret: Invalid value: must be in base64`
-            {identity: } | `: Invalid value: names no provider; write identity: {} for none`
+            {aesgcm: {keys: [{name: a, secret: aGlkZGVu}]}} | `.aesgcm.keys[0].secret: Invalid value: must be 16 or 24 or 32 bytes in base64, not 6; generate a key with head -c 32 /dev/urandom | base64`
+            {aescbc: {keys: [{secret: '&hidden'}]}} | `.aescbc.keys[0].name: Required value; resources[0].providers[0].aescbc.keys[0].secret: Invalid value: must be base64-encoded`
+            {identity: } | `: Invalid value: must specify a provider; use identity: {} for no encryption`
             {identity: {}, aescbc: {}} | `: Invalid value: more than one provider specified in a single element, should split into different list elements`
-            {aes: {}} | `.aes: Forbidden: unknown field; known fields are aescbc, aesgcm, identity, kms, secretbox; resources[0].providers[0]: Invalid value: names no provider; write identity: {} for none`
+            {aes: {}} | `.aes: Forbidden: unknown field; known fields are aescbc, aesgcm, identity, kms, secretbox; resources[0].providers[0]: Invalid value: must specify a provider; use identity: {} for no encryption`
             {kms: {name: 'a:b', endpoint: 'http://x', apiVersion: v2}} | `.kms.name: Invalid value: invalid KMS provider name a:b, must not contain ':'; resources[0].providers[0].kms.endpoint: Invalid value: "http://x": must be a socket such as unix:///var/run/kms.sock`
-            {kms: {name: a, endpoint: 'unix:///a', timeout: soon}} | `.kms.apiVersion: Invalid value: must be v2: version 1, which is meant without it, is not supported; resources[0].providers[0].kms.timeout: Invalid value: "soon": must be a positive time such as 3s`
+            {kms: {name: a, endpoint: 'unix:///a', timeout: soon}} | `.kms.apiVersion: Invalid value: must be v2: KMS v1, which is the default, is not supported; resources[0].providers[0].kms.timeout: Invalid value: "soon": must be a positive duration such as 3s`
             """)
     void saysWhatIsWrongWithAProvider(String provider, String message) throws Exception {
         assertWrong(configuration("[secrets]", provider), "resources[0].providers[0]" + message);
@@ -214,7 +215,7 @@ class EncryptionTest {
         Files.writeString(file, content);
         assertThatThrownBy(() -> Encryption.of(file))
                 .isInstanceOf(StoreException.class)
-                .hasMessage("the encryption configuration " + file + " is wrong: " + message)
+                .hasMessage("the encryption configuration " + file + " is invalid: " + message)
                 .hasNoCause();
     }
 }

@@ -61,7 +61,7 @@ final class CompactionTurns implements AutoCloseable {
             take();
         } catch (RuntimeException e) {
             if (!timer.isShutdown()) {
-                LOG.log(Level.WARNING, "could not compact etcd, will try again reason={0}", e.getMessage());
+                LOG.log(Level.WARNING, "etcd compaction failed and will be retried reason={0}", e.getMessage());
             }
         }
     }

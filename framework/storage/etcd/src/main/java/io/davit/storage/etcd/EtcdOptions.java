@@ -39,13 +39,13 @@ public record EtcdOptions(
         servers = servers.stream().map(EtcdOptions::checked).toList();
         boolean secure = isSecure(servers.getFirst());
         if (servers.stream().anyMatch(server -> isSecure(server) != secure)) {
-            throw new StoreException("--etcd-servers: all of them must have https URLs, or none");
+            throw new StoreException("--etcd-servers: must not mix http and https URLs");
         }
         if ((certFile == null) != (keyFile == null)) {
-            throw new StoreException("--etcd-certfile and --etcd-keyfile go together: give both, or none");
+            throw new StoreException("--etcd-certfile and --etcd-keyfile must be specified together");
         }
         if (!secure && (caFile != null || certFile != null)) {
-            throw new StoreException("--etcd-servers has http URLs, which need no certificates: write https");
+            throw new StoreException("--etcd-servers must use https URLs when certificates are specified");
         }
         prefix = "/" + withoutSlashes(prefix);
         if (prefix.length() == 1) {
@@ -80,7 +80,8 @@ public record EtcdOptions(
                 || !withoutSlashes(server.getRawPath() == null ? "" : server.getRawPath())
                         .isEmpty();
         if (!http || server.getHost() == null || more) {
-            throw new StoreException("--etcd-servers: " + server + " is no URL such as https://10.0.0.1:2379");
+            throw new StoreException(
+                    "--etcd-servers: " + server + " is not a valid URL; expected one such as https://10.0.0.1:2379");
         }
         int port = server.getPort() == -1 ? PORT : server.getPort();
         return URI.create(server.getScheme() + "://" + server.getHost() + ":" + port);

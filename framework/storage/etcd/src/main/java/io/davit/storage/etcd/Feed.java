@@ -126,7 +126,7 @@ final class Feed implements AutoCloseable {
         Duration next = longer(pause);
         after(next, () -> insist(next, late ? System.nanoTime() : since));
         if (now != null && late) {
-            now.ended(new StoreException("it is late"));
+            now.ended(new StoreException("the watch is lagging behind"));
         } else if (now != null) {
             progress.ask(now.stream());
         }
@@ -152,7 +152,7 @@ final class Feed implements AutoCloseable {
         } catch (CompactedException e) {
             sink.lost();
         } catch (RuntimeException e) {
-            LOG.log(Level.DEBUG, "could not follow etcd anew, will try again", e);
+            LOG.log(Level.DEBUG, "could not re-establish the etcd watch, will retry", e);
             members.leave(member);
             after(pause, () -> reconnect(longer(pause)));
         }
@@ -177,7 +177,7 @@ final class Feed implements AutoCloseable {
         try {
             what.run();
         } catch (RuntimeException e) {
-            LOG.log(closed ? Level.DEBUG : Level.ERROR, "following etcd failed", e);
+            LOG.log(closed ? Level.DEBUG : Level.ERROR, "the etcd watch failed", e);
         }
     }
 
@@ -230,7 +230,11 @@ final class Feed implements AutoCloseable {
                 return;
             }
             Member failed = stream().member();
-            LOG.log(Level.WARNING, "follows etcd anew member={0} reason={1}", failed.url(), cause.getMessage());
+            LOG.log(
+                    Level.WARNING,
+                    "re-establishing the etcd watch member={0} reason={1}",
+                    failed.url(),
+                    cause.getMessage());
             members.leave(failed);
             after(SHORTEST_PAUSE, () -> reconnect(SHORTEST_PAUSE));
         }

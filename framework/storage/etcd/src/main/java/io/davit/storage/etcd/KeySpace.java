@@ -44,7 +44,7 @@ final class KeySpace {
 
     ByteString theirs(String key) {
         if (!key.startsWith(ours)) {
-            throw new StoreException("etcd keeps only keys that start with " + ours + ", and " + key + " does not");
+            throw new StoreException("the etcd store accepts only keys that start with " + ours + ", not " + key);
         }
         return ByteString.copyFromUtf8(theirs + key.substring(ours.length()));
     }

@@ -111,7 +111,7 @@ final class Past implements History {
                 Thread.currentThread().interrupt();
             }
             abandoned = true;
-            throw UnavailableException.late("etcd did not tell its history in time: try again");
+            throw UnavailableException.late("timed out replaying changes from etcd: try again");
         }
     }
 }

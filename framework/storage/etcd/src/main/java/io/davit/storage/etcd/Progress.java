@@ -33,7 +33,7 @@ final class Progress {
                         PutRequest.newBuilder().setKey(mark).build());
             }
         } catch (StoreException e) {
-            LOG.log(Level.DEBUG, "could not ask how far the watch is: " + e.getMessage(), e);
+            LOG.log(Level.DEBUG, "could not request a watch progress notification: " + e.getMessage(), e);
         }
     }
 }

@@ -46,10 +46,10 @@ final class Raise {
         } catch (ExecutionException e) {
             throw e.getCause() instanceof StoreException refusal
                     ? refusal
-                    : new StoreException("could not raise the revision of etcd: " + e.getCause(), e);
+                    : new StoreException("could not advance the etcd revision: " + e.getCause(), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new StoreException("interrupted while raising the revision of etcd", e);
+            throw new StoreException("interrupted while advancing the etcd revision", e);
         }
     }
 

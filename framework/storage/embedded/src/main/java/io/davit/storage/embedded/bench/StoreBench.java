@@ -91,7 +91,7 @@ public final class StoreBench {
 
     private static void create(EmbeddedStore store, String key, byte[] value) {
         if (!(store.compareAndSet(key, 0, value) instanceof Outcome.Committed)) {
-            throw new IllegalStateException(key + " exists already");
+            throw new IllegalStateException(key + " already exists");
         }
     }
 

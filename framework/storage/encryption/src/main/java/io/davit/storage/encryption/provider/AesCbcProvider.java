@@ -50,13 +50,13 @@ final class AesCbcProvider extends AesProvider {
     private static void requireText(byte[] value) throws GeneralSecurityException {
         for (byte each : value) {
             if (each >= 0 && each < ' ') {
-                throw new GeneralSecurityException("it is no text");
+                throw new GeneralSecurityException("the decrypted data is not valid text");
             }
         }
         try {
             StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(value));
         } catch (CharacterCodingException e) {
-            throw new GeneralSecurityException("it is no text", e);
+            throw new GeneralSecurityException("the decrypted data is not valid text", e);
         }
     }
 

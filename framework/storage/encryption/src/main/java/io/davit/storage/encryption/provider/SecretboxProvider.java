@@ -67,7 +67,7 @@ final class SecretboxProvider implements Provider {
         byte[] expected = new byte[TAG];
         mac.doFinal(expected, 0);
         if (!MessageDigest.isEqual(expected, Arrays.copyOfRange(stored, tag, content))) {
-            throw new GeneralSecurityException("the tag does not fit");
+            throw new GeneralSecurityException("message authentication failed");
         }
         byte[] value = new byte[stored.length - content];
         stream.processBytes(stored, content, value.length, value, 0);
