@@ -50,11 +50,13 @@ public final class OperatorClock extends Clock {
         return Objects.requireNonNull(ahead.get());
     }
 
-    void onAdvance(Runnable listener) {
+    /** Adds a listener that runs whenever the clock is advanced. */
+    public void onAdvance(Runnable listener) {
         listeners.add(listener);
     }
 
-    void forget(Runnable listener) {
+    /** Removes a listener. */
+    public void forget(Runnable listener) {
         listeners.remove(listener);
     }
 }
