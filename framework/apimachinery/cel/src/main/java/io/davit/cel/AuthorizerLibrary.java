@@ -61,12 +61,12 @@ public final class AuthorizerLibrary {
 
     private AuthorizerLibrary() {}
 
-    /** The value of {@code authorizer}. */
+    /** Returns the value of the {@code authorizer} variable. */
     public static Opaque value(Authorizer authorizer) {
         return new Asker(authorizer);
     }
 
-    /** The value of {@code authorizer.requestResource}. */
+    /** Returns the value of {@code authorizer.requestResource}. */
     public static Opaque value(ResourceCheck check) {
         return new Resource(
                 check.authorizer(),

@@ -24,7 +24,7 @@ public final class Declarations {
         return new Declarations(Map.of(), Base.LIBRARY, false, false);
     }
 
-    /** As {@link #none}, and {@code Object{…}}, {@code JSONPatch{…}} and {@code jsonpatch.escapeKey}. */
+    /** Like {@link #none}, plus {@code Object{…}}, {@code JSONPatch{…}} and {@code jsonpatch.escapeKey}. */
     public static Declarations mutation() {
         return new Declarations(Map.of(), Mutation.LIBRARY, true, false);
     }

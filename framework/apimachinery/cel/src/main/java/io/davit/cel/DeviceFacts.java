@@ -57,7 +57,7 @@ public record DeviceFacts(String driver, boolean shared, Map<String, ?> attribut
         return Type.map(DOMAIN, Type.map(NAME, value, MOST_ATTRIBUTES), MOST_ATTRIBUTES);
     }
 
-    /** For the variable {@link #DEVICE}. Attributes and capacity are read only if an expression asks for them. */
+    /** Returns the value of the {@link #DEVICE} variable. Attributes and capacity are read lazily. */
     public Value value() {
         return new Value(new Device(this));
     }

@@ -39,7 +39,7 @@ public final class Escaping {
 
     private Escaping() {}
 
-    /** Whether an expression can use the name as it stands. */
+    /** Returns whether an expression can use the name without escaping. */
     public static boolean isIdentifier(String name) {
         return !name.isEmpty()
                 && !isDigit(name.charAt(0))
@@ -47,7 +47,7 @@ public final class Escaping {
                 && name.chars().allMatch(c -> isPart((char) c));
     }
 
-    /** The name as an identifier, or null when it cannot be one. */
+    /** Escapes a name as an identifier; returns null if that is not possible. */
     public static @Nullable String escape(String name) {
         if (name.isEmpty() || isDigit(name.charAt(0))) {
             return null;
@@ -76,7 +76,7 @@ public final class Escaping {
         return escaped.toString();
     }
 
-    /** The name that an identifier stands for, or null when it holds an unknown sequence. */
+    /** Unescapes an identifier; returns null if it contains an unknown escape sequence. */
     public static @Nullable String unescape(String identifier) {
         int start = identifier.indexOf("__");
         if (start < 0) {
@@ -91,7 +91,7 @@ public final class Escaping {
                 end++;
             }
             if (end == from || !identifier.startsWith("__", end)) {
-                // no sequence begins here, but one may with the next underscore
+                // No escape sequence starts here, but one may start at the next underscore.
                 start = identifier.indexOf("__", start + 1);
                 continue;
             }

@@ -42,7 +42,10 @@ final class SchemaTypes {
         this.metadata = metadata;
     }
 
-    /** @param metadata of resources; null for what their schemas say, and two fields where that is nothing */
+    /**
+     * @param metadata the schema of a resource's metadata; null to use the one in the resource's schema, or else just
+     *     {@code name} and {@code generateName}
+     */
     static @Nullable Type of(Schema schema, boolean root, String name, @Nullable Schema metadata) {
         return new SchemaTypes(metadata).read(schema, root, name);
     }

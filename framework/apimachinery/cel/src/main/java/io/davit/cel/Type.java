@@ -65,7 +65,7 @@ public final class Type implements DeclaredType {
     public static final Type AUTHORIZER = library("kubernetes.authorization.Authorizer");
     /** {@code authorizer.requestResource}: values are {@link ResourceCheck}s. */
     public static final Type RESOURCE_CHECK = library("kubernetes.authorization.ResourceCheck");
-    /** {@code Object{…}} at the root: what a patch of apply configurations evaluates to. */
+    /** The root {@code Object{…}} type, to which an apply configuration evaluates. */
     public static final Type OBJECT_PATCH = library("Object");
     /** {@code JSONPatch{op: …}}: one operation. */
     public static final Type JSON_PATCH = library("JSONPatch");
@@ -83,13 +83,13 @@ public final class Type implements DeclaredType {
 
     /** The list type, which determines equality and concatenation. */
     public sealed interface ListKeys {
-        /** Element by element. */
+        /** Lists are compared element by element. */
         record Atomic() implements ListKeys {}
 
-        /** As a set of scalars. */
+        /** Lists are compared as sets of scalars. */
         record Set() implements ListKeys {}
 
-        /** As a map from these keys of the elements. */
+        /** Lists are compared as maps, indexed by these fields of the elements. */
         record Map(List<String> names) implements ListKeys {}
     }
 
@@ -179,7 +179,7 @@ public final class Type implements DeclaredType {
                 .build();
     }
 
-    /** The type of a result that a checked expression has. */
+    /** Returns the type that corresponds to a checked expression's result type. */
     public static Type of(CelType celType) {
         return switch (celType) {
             case ListType list -> list(of(list.elemType()));
@@ -254,7 +254,7 @@ public final class Type implements DeclaredType {
         return element;
     }
 
-    /** The fields that expressions may name, by their escaped names. */
+    /** Returns the fields that expressions can select, by their escaped names. */
     @Override
     public Map<String, Type> fields() {
         return fields;
@@ -267,7 +267,7 @@ public final class Type implements DeclaredType {
         return type == null && Escaping.KEYWORDS.contains(identifier) ? fields.get("__" + identifier + "__") : type;
     }
 
-    /** The type of a member by its name in JSON; null when the schema does not name it. */
+    /** Returns the type of a field by its JSON name, or null if the schema does not declare it. */
     public @Nullable Type member(String name) {
         return members.get(name);
     }

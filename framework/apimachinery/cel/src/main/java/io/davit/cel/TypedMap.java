@@ -12,7 +12,10 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** A JSON object as a map or, with a schema that names its fields, as an object whose names are escaped and whose nulls are absent. */
+/**
+ * Exposes a JSON object as a CEL map or, if the schema declares its fields, as a CEL object with escaped field names in
+ * which nulls count as absent.
+ */
 final class TypedMap extends JsonMap {
 
     private final Type type;
@@ -64,7 +67,7 @@ final class TypedMap extends JsonMap {
                 keys.add(escaped == null ? name : escaped);
             }
         }
-        // as many as there are, in an order that is always the same
+        // Sorted, so that iteration is deterministic.
         keys.sort((a, b) -> ((String) a).compareTo((String) b));
         return keys;
     }

@@ -31,12 +31,12 @@ public final class Value {
         return content == Null.NULL;
     }
 
-    /** The text of a string; null for any other value. */
+    /** Returns the value of a string, or null for any other type. */
     public @Nullable String text() {
         return content instanceof String text ? text : null;
     }
 
-    /** The name of its type, such as {@code int} or {@code map}. */
+    /** Returns the name of the value's type, such as {@code int} or {@code map}. */
     public String typeName() {
         return TypeName.of(content).name();
     }
@@ -50,7 +50,10 @@ public final class Value {
         return ToJson.of(content);
     }
 
-    /** What is in an optional; empty for an empty optional, itself for any other value. */
+    /**
+     * Returns the content of a CEL optional, or empty for {@code optional.none()}. Any other value is returned
+     * unchanged.
+     */
     public Optional<Value> unwrapped() {
         return content instanceof Optional<?> optional ? optional.map(Value::new) : Optional.of(this);
     }

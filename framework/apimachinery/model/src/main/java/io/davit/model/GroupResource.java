@@ -1,9 +1,9 @@
 package io.davit.model;
 
-/** A resource of a group, whatever the version. */
+/** An API group and a resource name, without a version. */
 public record GroupResource(String group, String resource) {
 
-    /** The form of messages: {@code pods}, {@code deployments.apps}. */
+    /** Returns the form used in messages, such as {@code pods} or {@code deployments.apps}. */
     @Override
     public String toString() {
         return group.isEmpty() ? resource : resource + "." + group;

@@ -23,7 +23,7 @@ public record GroupVersion(String group, String version) {
         return new GroupVersionResource(group, version, resource);
     }
 
-    /** The {@code apiVersion} form: {@code v1} or {@code apps/v1}. */
+    /** Returns the {@code apiVersion}, such as {@code v1} or {@code apps/v1}. */
     @Override
     public String toString() {
         return group.isEmpty() ? version : group + "/" + version;

@@ -16,7 +16,7 @@ public final class VersionPriority {
     /** Sorts the highest priority first. */
     public static final Comparator<String> BEST_FIRST = (one, other) -> compare(read(one), read(other));
 
-    /** At most nine digits each, so that they are numbers; longer ones are names like any other. */
+    /** Each number has at most nine digits, so that it fits an int. Longer versions sort as ordinary names. */
     private static final Pattern FORM = Pattern.compile("v([1-9][0-9]{0,8})(?:(alpha|beta)([1-9][0-9]{0,8}))?");
 
     private VersionPriority() {}

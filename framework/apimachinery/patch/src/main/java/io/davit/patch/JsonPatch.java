@@ -64,17 +64,20 @@ public final class JsonPatch {
         return new JsonPatch(operations, problems);
     }
 
-    /** Parses and applies in one go. */
+    /** Parses a patch and applies it. */
     public static ObjectNode apply(ObjectNode object, byte[] document) {
         return parse(document).applyTo(object);
     }
 
-    /** Errors that strict field validation rejects and the default only warns about: {@code json patch unknown field "[0].comment"}. */
+    /**
+     * Returns the problems that strict field validation rejects and the default mode warns about, such as {@code json
+     * patch unknown field "[0].comment"}.
+     */
     public List<String> problems() {
         return List.copyOf(problems);
     }
 
-    /** A patch from a list of operations. */
+    /** Creates a patch from a list of operations. */
     public static JsonPatch of(ArrayNode operations) {
         List<Operation> all = new ArrayList<>();
         for (int i = 0; i < operations.size(); i++) {
@@ -188,7 +191,7 @@ public final class JsonPatch {
         }
     }
 
-    /** One application: the document as it is after the operations so far. */
+    /** The state of one application of the patch: the document after the operations so far. */
     private static final class Run {
 
         /** The objects that paths have traversed. */
@@ -304,7 +307,7 @@ public final class JsonPatch {
                     "error in copy for from: '" + from + "': ");
             copied = Trees.measure(source, copied, MAX_COPIED_BYTES);
             JsonNode into = parent(path, "copy operation does not apply: doc is missing destination path: " + path);
-            // a copy is made of the text of what the paths led through until now
+            // As in Go, the copy has sorted keys in the objects that earlier paths have traversed.
             add(into, path, ShownPatch.arranged(source, opened), "error while adding value during copy: ");
         }
 
@@ -320,7 +323,7 @@ public final class JsonPatch {
             }
         }
 
-        /** The value at the end of a path; null for a member that is not there. */
+        /** Returns the value at the last segment of a path, or null if the member is absent. */
         private static JsonNode member(JsonNode parent, String path, String error) {
             JsonNode found = child(parent, Pointer.last(path), error);
             return found == null ? NullNode.getInstance() : found;

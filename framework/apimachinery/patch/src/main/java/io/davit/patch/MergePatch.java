@@ -45,17 +45,20 @@ public final class MergePatch {
                         .toList());
     }
 
-    /** Parses and applies in one go. */
+    /** Parses a patch and applies it. */
     public static ObjectNode apply(ObjectNode object, byte[] document) {
         return parse(document).applyTo(object);
     }
 
-    /** Applies a patch that is a tree already; neither tree changes. */
+    /** Applies a parsed patch, without modifying either argument. */
     public static ObjectNode apply(ObjectNode object, ObjectNode patch) {
         return new MergePatch(patch, List.of()).applyTo(object);
     }
 
-    /** Errors that strict field validation rejects and the default only warns about: {@code duplicate field "spec.replicas"}. */
+    /**
+     * Returns the problems that strict field validation rejects and the default mode warns about, such as {@code
+     * duplicate field "spec.replicas"}.
+     */
     public List<String> problems() {
         return problems;
     }

@@ -9,7 +9,7 @@ import io.davit.model.json.JsonDocument;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
 
-/** The errors of patches: 400 when the document cannot be read, 422 when it cannot be applied. */
+/** Creates patch errors: 400 if the patch cannot be parsed, and 422 if it cannot be applied. */
 final class PatchErrors {
 
     private PatchErrors() {}
@@ -27,7 +27,7 @@ final class PatchErrors {
         return ApiException.badRequest("error decoding patch: " + why);
     }
 
-    /** The document has the wrong JSON type for what {@code goType} names. */
+    /** The patch has the wrong JSON type for {@code goType}. */
     static ApiException wrongType(JsonNode actual, String goType) {
         return undecodable(wrong(actual, goType));
     }
@@ -41,7 +41,7 @@ final class PatchErrors {
         return "json: cannot unmarshal " + typeWord(actual) + " into Go " + goType;
     }
 
-    /** The document is well formed, but doesn't fit the object; upstream says no more than that. */
+    /** The patch is well-formed but cannot be applied. kube-apiserver gives no further details. */
     static ApiException unfit() {
         return new ApiException(
                 Reason.INVALID,
@@ -49,12 +49,12 @@ final class PatchErrors {
                 Details.of("", "", ""));
     }
 
-    /** Like {@link #unfit()}, where upstream has words for it or none at all. */
+    /** Like {@link #unfit()}, with a specific message. */
     static ApiException unfit(String why) {
         return new ApiException(Reason.INVALID, why, Details.NONE);
     }
 
-    /** The patched document can't be an object of any kind. */
+    /** The patched document is not a JSON object. */
     static ApiException noObject(JsonNode result) {
         String shown = Json.quote(Json.text(result));
         String why = "json: cannot unmarshal " + typeWord(result) + " into an object";

@@ -23,12 +23,12 @@ final class Pointer {
         return parts;
     }
 
-    /** The unescaped name behind the last slash. */
+    /** Returns the unescaped last segment. */
     static String last(String path) {
         return unescaped(path.substring(path.lastIndexOf('/') + 1));
     }
 
-    /** An index below {@code size}; negative ones count from the end. */
+    /** Parses an index below {@code size}. Negative indexes count from the end. */
     static int index(String key, int size, Supplier<? extends RuntimeException> refusal) {
         int index;
         try {

@@ -30,7 +30,7 @@ final class ShownPatch {
                 .replace("\u2029", "\\u2029");
     }
 
-    /** A copy with the members of these objects sorted. */
+    /** Returns a copy in which the given objects have sorted keys. */
     static JsonNode arranged(JsonNode node, Set<JsonNode> opened) {
         return switch (node) {
             case ObjectNode object -> {
@@ -58,7 +58,7 @@ final class ShownPatch {
         return members;
     }
 
-    /** Marks a tree's objects, all the way down. */
+    /** Adds all objects in a tree to {@code opened}, recursively. */
     static void openAll(JsonNode node, Set<JsonNode> opened) {
         if (node.isObject()) {
             opened.add(node);
@@ -66,7 +66,7 @@ final class ShownPatch {
         node.forEach(each -> openAll(each, opened));
     }
 
-    /** As Go prints a tree: {@code map[a:1 b:[x <nil>]]}. */
+    /** Formats a tree as Go prints it, such as {@code map[a:1 b:[x <nil>]]}. */
     static String printed(JsonNode node) {
         return switch (node) {
             case ObjectNode object ->
@@ -80,7 +80,7 @@ final class ShownPatch {
         };
     }
 
-    /** The shortest digits that give the number back, with an exponent only where there would be many zeros. */
+    /** Formats a number with the fewest digits that identify it, and an exponent only if it is very large or small. */
     private static String number(double value) {
         if (value == 0 || !Double.isFinite(value)) {
             return value == 0 ? "0" : Double.toString(value);

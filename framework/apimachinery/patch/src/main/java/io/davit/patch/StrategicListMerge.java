@@ -18,10 +18,10 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * How one list of an object is merged: maps by their merge key, plain values as a set.
+ * Merges one list in a strategic merge patch: objects by their merge key, and scalars as a set.
  *
- * <p>Whatever the lists' lengths, a merge takes linear time but for sorting. Of live elements with equal keys the first is merged
- * into; deleting by a key deletes all that have it.
+ * <p>Apart from sorting, a merge takes linear time. If several live elements have the same key, the patch is merged
+ * into the first, and a deletion removes them all.
  */
 final class StrategicListMerge {
 
@@ -75,7 +75,7 @@ final class StrategicListMerge {
         return arranged(mergeMaps(old, plain), plain, old);
     }
 
-    /** The list without the values of {@code gone}. */
+    /** Returns the list without the values in {@code gone}. */
     ArrayNode delete(ArrayNode live, ArrayNode gone) {
         if (live.isEmpty() && gone.isEmpty()) {
             return live;
@@ -94,7 +94,7 @@ final class StrategicListMerge {
         return left;
     }
 
-    /** The merge of both lists with its elements in {@code order}; at least one list is there. */
+    /** Merges both lists and sorts the result by {@code order}. At least one list must be present. */
     ArrayNode ordered(@Nullable ArrayNode live, @Nullable ArrayNode patch, ArrayNode order, boolean merges) {
         List<JsonNode> wanted = StrategicMergePatch.elements(order);
         if (patch != null) {
@@ -152,8 +152,8 @@ final class StrategicListMerge {
     }
 
     /**
-     * The patch's elements must come in the wanted order, and none may be missing from it. Those that replace the list don't count, unless
-     * they come last.
+     * Checks that the patch's elements all appear in the order list, in the same sequence. Replace directives are
+     * ignored unless they come last.
      */
     private void checkOrder(ArrayNode patch, List<JsonNode> wanted) {
         if (wanted.isEmpty()) {
@@ -201,8 +201,8 @@ final class StrategicListMerge {
     }
 
     /**
-     * The merged elements in their final order. Elements of the patch keep the patch's order, the others keep theirs, and their relative order
-     * changes only where the patch requires it.
+     * Returns the merged elements in their final order. Patched elements keep the patch's order and the others keep
+     * theirs; their relative order changes only if the patch requires it.
      */
     private ArrayNode arranged(List<JsonNode> merged, List<JsonNode> first, List<JsonNode> before) {
         Map<Object, Integer> wanted = places(first);

@@ -57,17 +57,20 @@ public final class StrategicMergePatch {
         return new StrategicMergePatch(patch, problems);
     }
 
-    /** Parses and applies in one go. */
+    /** Parses a patch and applies it. */
     public static ObjectNode apply(ObjectNode object, byte[] document, Schema schema) {
         return parse(document).applyTo(object, schema);
     }
 
-    /** Errors that strict field validation rejects and the default only warns about: {@code duplicate field "spec.replicas"}. */
+    /**
+     * Returns the problems that strict field validation rejects and the default mode warns about, such as {@code
+     * duplicate field "spec.replicas"}.
+     */
     public List<String> problems() {
         return problems;
     }
 
-    /** {@code schema} is that of the object's kind, in the object's version. */
+    /** Applies the patch. {@code schema} must be that of the object's kind and version. */
     public ObjectNode applyTo(ObjectNode object, Schema schema) {
         ObjectNode changes = patch.deepCopy();
         wholeNumbers(changes, schema);
@@ -147,7 +150,7 @@ public final class StrategicMergePatch {
         return value;
     }
 
-    /** Strategic merge patch, unlike everything else, takes 2.0 for an integer. */
+    /** Converts values such as 2.0 to integers, which only strategic merge patch accepts. */
     private static JsonNode wholeNumbers(JsonNode value, @Nullable Schema schema) {
         if (schema == null) {
             return value;
@@ -246,7 +249,7 @@ public final class StrategicMergePatch {
         };
     }
 
-    /** The list a directive such as {@code $setElementOrder/ports} is about. */
+    /** Returns the name of the list that a directive such as {@code $setElementOrder/ports} refers to. */
     private static String target(String directive, String malformed) {
         int slash = directive.indexOf('/');
         if (slash < 0 || (slash != DELETE_FROM.length() && slash != ORDER.length())) {
@@ -271,7 +274,7 @@ public final class StrategicMergePatch {
         return schema != null && schema.patchStrategies().contains("replace");
     }
 
-    /** Elements of several lists as one, in order. */
+    /** Concatenates lists. */
     static List<JsonNode> elements(@Nullable ArrayNode... lists) {
         List<JsonNode> all = new ArrayList<>();
         for (ArrayNode list : lists) {

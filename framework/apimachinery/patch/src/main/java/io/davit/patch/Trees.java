@@ -11,7 +11,7 @@ final class Trees {
 
     private Trees() {}
 
-    /** A scalar as something that can be a key: equal exactly for scalars of the same type and text. */
+    /** Converts a scalar to a map key, which is equal only for scalars of the same type and text. */
     static Object scalar(JsonNode node) {
         return node.isNumber() ? node.numberValue().toString() : node;
     }
@@ -24,7 +24,7 @@ final class Trees {
         return measure(node, so, max, 0);
     }
 
-    /** The tree, unless it is nested deeper than any document may be. */
+    /** Returns the tree, or rejects it if it exceeds the maximum nesting depth. */
     static ObjectNode withinDepth(ObjectNode tree) {
         measure(tree, 0, Integer.MAX_VALUE, 0);
         return tree;

@@ -13,7 +13,9 @@ public final class Authorities {
 
     private Authorities() {}
 
-    /** @throws PkiException when their certificates cannot be used */
+    /**
+     * @throws PkiException if the CA certificates cannot be used
+     */
     public static X509ExtendedTrustManager trusting(Collection<X509Certificate> authorities) {
         try {
             KeyStore store = KeyStore.getInstance("PKCS12");

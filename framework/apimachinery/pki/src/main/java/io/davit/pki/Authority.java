@@ -55,7 +55,10 @@ record Authority(Credential credential) {
         return selfSigned(newKeyPair(), commonName(commonName), now);
     }
 
-    /** The same key and name for another ten years: certificates issued before stay valid under either certificate. */
+    /**
+     * Renews the CA certificate for ten years with the same key and subject, so that issued certificates are valid
+     * under both.
+     */
     Authority renewed(Instant now) {
         X500Name name = subject(credential.certificate());
         return selfSigned(new KeyPair(credential.certificate().getPublicKey(), credential.key()), name, now);

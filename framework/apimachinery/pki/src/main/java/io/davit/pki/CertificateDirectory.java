@@ -49,7 +49,7 @@ public final class CertificateDirectory {
         return NAMES.stream().filter(files::has).toList();
     }
 
-    /** The certificate of one of the {@link #names}. */
+    /** Returns the certificate for one of the {@link #names}. */
     public X509Certificate certificate(String name) {
         return files.readPair(name).certificate();
     }

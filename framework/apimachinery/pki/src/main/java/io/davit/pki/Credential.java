@@ -61,12 +61,12 @@ public record Credential(PrivateKey key, List<X509Certificate> chain) {
         }
     }
 
-    /** The common name in the owner's certificate; empty when it has none. */
+    /** Returns the common name of the certificate's subject; empty if it has none. */
     public String owner() {
         return owner(certificate());
     }
 
-    /** The common name in a certificate; empty when it has none. */
+    /** Returns the common name of a certificate's subject; empty if it has none. */
     public static String owner(X509Certificate certificate) {
         try {
             for (Rdn part : new LdapName(certificate.getSubjectX500Principal().getName()).getRdns()) {
@@ -80,17 +80,17 @@ public record Credential(PrivateKey key, List<X509Certificate> chain) {
         return "";
     }
 
-    /** The chain as PEM. */
+    /** Returns the certificate chain as PEM. */
     public String certificatePem() {
         return Pem.certificates(chain);
     }
 
-    /** The key as PKCS #8 PEM. */
+    /** Returns the private key as PKCS #8 PEM. */
     public String keyPem() {
         return Pem.key(key);
     }
 
-    /** Never shows the key. */
+    /** Omits the private key. */
     @Override
     public String toString() {
         return "Credential[" + certificate().getSubjectX500Principal().getName() + "]";

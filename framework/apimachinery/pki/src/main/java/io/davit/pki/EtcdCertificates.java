@@ -23,7 +23,7 @@ final class EtcdCertificates {
     private static final String HEALTH = "etcd/healthcheck-client";
     private static final String API_SERVER = "apiserver-etcd-client";
 
-    /** The authority first, since it signs the others. */
+    /** The CA comes first, because it signs the others. */
     static final List<String> NAMES = List.of(AUTHORITY, SERVER, PEER, HEALTH, API_SERVER);
 
     private final KeyringFiles files;
@@ -54,7 +54,7 @@ final class EtcdCertificates {
         }
     }
 
-    /** A new certificate for the same key, names and hosts. */
+    /** Issues a new certificate with the same key, subject and hosts. */
     Credential renewed(String name) {
         if (name.equals(AUTHORITY)) {
             return files.readAuthority(AUTHORITY).renewed(clock.instant()).credential();
@@ -63,7 +63,7 @@ final class EtcdCertificates {
         return issue(name, found.keys(), HostNames.of(found.certificate()));
     }
 
-    /** Servers and peers are clients of each other, too. */
+    /** Issues a certificate. Server and peer certificates are also valid for client authentication. */
     private Credential issue(String name, KeyPair keys, HostNames hosts) {
         Authority authority = files.readAuthority(AUTHORITY);
         return switch (name) {

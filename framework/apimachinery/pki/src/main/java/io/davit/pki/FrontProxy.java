@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FrontProxy {
 
-    /** The common name of its certificate, as kubeadm calls it. */
+    /** The common name of the client certificate, as in kubeadm. */
     public static final String CLIENT = "front-proxy-client";
 
     static final String AUTHORITY_NAME = "davit-front-proxy-ca";

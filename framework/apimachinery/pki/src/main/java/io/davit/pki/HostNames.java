@@ -48,7 +48,7 @@ public record HostNames(Set<String> names, Set<String> addresses) {
         return new HostNames(names, addresses);
     }
 
-    /** Those that a certificate names; none when it cannot be read. */
+    /** Returns the subject alternative names of a certificate; empty if they cannot be parsed. */
     static HostNames of(X509Certificate certificate) {
         Set<String> hosts = new LinkedHashSet<>();
         try {
@@ -70,7 +70,10 @@ public record HostNames(Set<String> names, Set<String> addresses) {
         return of(List.of("localhost", "127.0.0.1", "::1", thisHost()));
     }
 
-    /** This machine, and the names that pods use for the API: {@code kubernetes.default.svc} with its service address. */
+    /**
+     * Returns the names of this machine, and those that pods use for the API server: {@code kubernetes.default.svc} and
+     * its cluster IP.
+     */
     public static HostNames ofApiServer(String serviceAddress) {
         return ofThisMachine()
                 .and(of(List.of(

@@ -23,7 +23,7 @@ public final class KeyRequest {
         this.pem = pem;
     }
 
-    /** For a user in one group. The key is RSA, which every client library reads. */
+    /** Creates a request for a user in one group. The key is RSA, which every client library supports. */
     public static KeyRequest of(String user, String group) {
         try {
             KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
@@ -46,12 +46,12 @@ public final class KeyRequest {
         }
     }
 
-    /** The request, which holds nothing secret. */
+    /** Returns the request as PEM, which contains no secrets. */
     public String pem() {
         return pem;
     }
 
-    /** The key with the certificate that was issued for it. */
+    /** Combines the private key with the issued certificate. */
     public Credential with(byte[] certificatePem) {
         try {
             return new Credential(key, Pem.certificates(certificatePem));

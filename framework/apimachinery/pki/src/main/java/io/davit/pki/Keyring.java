@@ -118,7 +118,10 @@ public final class Keyring {
         return held.shown;
     }
 
-    /** The client certificate of a member of {@code system:masters}. A new one is made when it is first asked for, which takes a moment. */
+    /**
+     * Returns a client certificate in the group {@code system:masters}. A new one is generated on first use, which
+     * takes a moment.
+     */
     public Credential administrator() {
         return held.administrator();
     }
@@ -136,7 +139,7 @@ public final class Keyring {
         return new Signer(() -> held.issuer());
     }
 
-    /** The keys of service account tokens. */
+    /** Returns the keys for service account tokens. */
     public AccountKeys accountKeys() {
         return accountKeys;
     }

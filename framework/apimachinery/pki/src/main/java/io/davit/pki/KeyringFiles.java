@@ -33,7 +33,7 @@ final class KeyringFiles {
     static final String SERVING = "apiserver";
     static final String ADMINISTRATOR = "admin";
 
-    /** As kubeadm names the files. */
+    /** The file name that kubeadm uses. */
     static final String FRONT_PROXY = "front-proxy-ca";
 
     private static final Logger LOG = System.getLogger(KeyringFiles.class.getName());

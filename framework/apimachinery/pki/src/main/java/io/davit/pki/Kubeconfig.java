@@ -23,12 +23,12 @@ public record Kubeconfig(URI server, X509Certificate authority, Credential user,
 
     private static final String NAME = "davit";
 
-    /** For the namespace {@code default}. */
+    /** Creates a kubeconfig for the namespace {@code default}. */
     public Kubeconfig(URI server, X509Certificate authority, Credential user) {
         this(server, authority, user, "default");
     }
 
-    /** The file's text, YAML. */
+    /** Returns the kubeconfig as YAML. */
     public String text() {
         return """
                 apiVersion: v1
@@ -67,9 +67,10 @@ public record Kubeconfig(URI server, X509Certificate authority, Credential user,
     }
 
     /**
-     * Writes the file, readable to its owner only. A kubeconfig that names anything but Davit is never replaced.
+     * Writes the file, readable only by its owner. An existing kubeconfig with entries other than Davit's is never
+     * replaced.
      *
-     * @throws PkiException when the file holds somebody else's entries, or cannot be written
+     * @throws PkiException if the file has other entries, or cannot be written
      */
     public void writeTo(Path file) {
         try {
@@ -87,7 +88,7 @@ public record Kubeconfig(URI server, X509Certificate authority, Credential user,
         }
     }
 
-    /** The command that makes kubectl use the file, as a shell reads it. */
+    /** Returns the shell command that makes kubectl use the file. */
     public static String export(Path file) {
         String path = file.toString();
         boolean plain = path.chars().allMatch(c -> Character.isLetterOrDigit(c) || "/._-+@:,".indexOf(c) >= 0);

@@ -20,9 +20,9 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * PEM text of certificates and private keys, both ways (RFC 7468).
+ * Reads and writes certificates and private keys as PEM (RFC 7468).
  *
- * <p>Reading uses the JDK alone: a start with existing certificates never loads BouncyCastle.
+ * <p>Reading uses only the JDK, so that a start with existing certificates never loads BouncyCastle.
  */
 public final class Pem {
 
@@ -37,7 +37,7 @@ public final class Pem {
 
     private Pem() {}
 
-    /** As one text, in this order. */
+    /** Encodes the certificates as one PEM string, in order. */
     public static String certificates(Collection<X509Certificate> chain) {
         StringBuilder text = new StringBuilder();
         for (X509Certificate certificate : chain) {
@@ -54,12 +54,12 @@ public final class Pem {
         return block(KEY, key.getEncoded());
     }
 
-    /** RSA keys in PKCS #1: some client libraries read no other form. */
+    /** Encodes a private key, using PKCS #1 for RSA because some client libraries support no other format. */
     static String clientKey(PrivateKey key) {
         return key.getAlgorithm().equals("RSA") ? block(RSA_KEY, RsaKey.toPkcs1(key)) : key(key);
     }
 
-    /** All certificates of a text; one at least. */
+    /** Parses all certificates in PEM data, which must contain at least one. */
     public static List<X509Certificate> certificates(byte[] text) throws GeneralSecurityException {
         List<X509Certificate> certificates =
                 CertificateFactory.getInstance("X.509").generateCertificates(new ByteArrayInputStream(text)).stream()

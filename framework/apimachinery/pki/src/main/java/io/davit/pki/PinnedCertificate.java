@@ -19,7 +19,7 @@ public final class PinnedCertificate extends X509ExtendedTrustManager {
         this.fingerprint = fingerprint;
     }
 
-    /** The SHA-256 of a certificate, in lower-case hexadecimal. */
+    /** Returns the SHA-256 fingerprint of a certificate, in lowercase hexadecimal. */
     public static String fingerprint(X509Certificate certificate) {
         try {
             return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(certificate.getEncoded()));

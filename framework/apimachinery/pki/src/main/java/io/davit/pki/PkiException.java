@@ -1,6 +1,9 @@
 package io.davit.pki;
 
-/** Certificates, keys or a kubeconfig cannot be read, written or trusted. The message says which file and what would work, in one line. */
+/**
+ * Thrown if a certificate, key or kubeconfig cannot be read, written or trusted. The message names the file and the
+ * remedy in one line.
+ */
 public final class PkiException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

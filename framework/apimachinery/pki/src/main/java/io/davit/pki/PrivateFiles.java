@@ -44,7 +44,7 @@ final class PrivateFiles {
         syncDirectory(file.toAbsolutePath().getParent());
     }
 
-    /** A new, empty directory; what a crash left there before is removed. */
+    /** Creates an empty directory, removing anything that a crash left there. */
     static void createDirectory(Path directory) throws IOException {
         if (Files.isDirectory(directory)) {
             try (Stream<Path> leftovers = Files.walk(directory)) {
@@ -65,7 +65,7 @@ final class PrivateFiles {
         }
     }
 
-    /** Makes a rename in the directory last through a power failure, where the file system can. */
+    /** Syncs a directory so that a rename in it survives a power failure, if the file system supports that. */
     static void syncDirectory(@Nullable Path directory) {
         if (directory == null || !POSIX) {
             return;
@@ -73,7 +73,7 @@ final class PrivateFiles {
         try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
             channel.force(true);
         } catch (IOException notSupported) {
-            // Some file systems cannot; losing the rename only means that it is done again at the next start.
+            // Some file systems cannot sync directories. A lost rename is simply repeated at the next start.
             return;
         }
     }

@@ -6,9 +6,9 @@ import java.util.Arrays;
 import java.util.HexFormat;
 
 /**
- * The two forms of an RSA key of 1024 bits or more: PKCS #1 is the key itself, PKCS #8 puts a header before it.
+ * Converts RSA keys of at least 1024 bits between PKCS #1 and PKCS #8, which wraps the former in a header.
  *
- * <p>Without BouncyCastle, since every start writes a kubeconfig.
+ * <p>It avoids loading BouncyCastle, because every start writes a kubeconfig.
  *
  * @see <a href="https://www.rfc-editor.org/rfc/rfc8017#appendix-A.1.2">RFC 8017</a>
  */

@@ -36,7 +36,9 @@ public record ServerIdentity(List<X509Certificate> authorities, PrivateKey autho
         }
     }
 
-    /** @param name of the server, for whoever reads its certificates */
+    /**
+     * @param name the server's name, used in the subjects of its certificates
+     */
     public static ServerIdentity create(String name, HostNames hosts, Clock clock) {
         Authority authority = newAuthority(name, clock);
         return new ServerIdentity(
@@ -104,7 +106,7 @@ public record ServerIdentity(List<X509Certificate> authorities, PrivateKey autho
                 && !certificate.getNotBefore().toInstant().isAfter(clock.instant());
     }
 
-    /** As PEM, by the names that Secrets of type {@code kubernetes.io/tls} use. */
+    /** Returns the PEM data under the keys of a {@code kubernetes.io/tls} Secret. */
     public Map<String, String> toPem() {
         return Map.of(
                 AUTHORITIES, Pem.certificates(authorities),
@@ -148,7 +150,7 @@ public record ServerIdentity(List<X509Certificate> authorities, PrivateKey autho
         return text.getBytes(StandardCharsets.US_ASCII);
     }
 
-    /** Never shows a key. */
+    /** Omits the private keys. */
     @Override
     public String toString() {
         return "ServerIdentity[" + serving + "]";

@@ -78,7 +78,7 @@ public final class ServingKeyManager extends X509ExtendedKeyManager {
         return chooseEngineServerAlias(keyType, issuers, null);
     }
 
-    /** There is no client here. */
+    /** Returns null, because this key manager is only for servers. */
     @Override
     public String @Nullable [] getClientAliases(String keyType, Principal @Nullable [] issuers) {
         return null;

@@ -35,7 +35,7 @@ public final class SigningRequest {
     private static final String BEGIN = "-----BEGIN CERTIFICATE REQUEST-----";
     private static final String END = "-----END CERTIFICATE REQUEST-----";
 
-    /** The kinds of alternative names that Kubernetes knows. */
+    /** The types of subject alternative names that Kubernetes supports. */
     public enum NameKind {
         DNS,
         EMAIL,
@@ -54,9 +54,9 @@ public final class SigningRequest {
     }
 
     /**
-     * Reads a request.
+     * Parses a request.
      *
-     * @throws PkiException when it cannot be read, or was not signed with its own key
+     * @throws PkiException if it is malformed, or is not signed with its own key
      */
     public static SigningRequest fromPem(byte[] pem) {
         String text = new String(pem, StandardCharsets.US_ASCII);
@@ -92,7 +92,7 @@ public final class SigningRequest {
         return values(BCStyle.O).toList();
     }
 
-    /** Which kinds of alternative names it asks for. */
+    /** Returns the types of subject alternative names in the request. */
     public Set<NameKind> names() {
         EnumSet<NameKind> kinds = EnumSet.noneOf(NameKind.class);
         names.forEach(name -> kinds.add(kind(name.getTagNo())));

@@ -12,8 +12,8 @@ import org.bouncycastle.asn1.x509.KeyUsage;
 /**
  * The key usage and extended key usage of a certificate.
  *
- * @param bits of the key usage
- * @param purposes of the extended key usage
+ * @param bits the key usage bits
+ * @param purposes the extended key usage purposes
  */
 record Usages(int bits, List<KeyPurposeId> purposes) {
 

@@ -1,6 +1,6 @@
 package io.davit.policy;
 
-/** The expressions of a policy exceed their cost budget. */
+/** Thrown if the expressions of a policy exceed their cost budget. */
 final class BudgetExceededException extends Exception {
 
     private static final long serialVersionUID = 1L;

@@ -12,13 +12,15 @@ final class Evaluator {
     private final Variables names;
     private final Budget budget;
 
-    /** @param names what expressions may use, beside the variables */
+    /**
+     * @param names resolves the CEL variables, other than the policy's own
+     */
     Evaluator(Function<String, @Nullable Object> names, Map<String, PolicyExpression> variables, Budget budget) {
         this.names = new Variables(variables, names, budget);
         this.budget = budget;
     }
 
-    /** The value of an expression, or why it has none. */
+    /** Evaluates an expression to a value or an error. */
     ExpressionResult evaluate(PolicyExpression expression) throws BudgetExceededException {
         return switch (expression) {
             case PolicyExpression.Refused refused -> new ExpressionResult.Failed("compilation error: " + refused.why());

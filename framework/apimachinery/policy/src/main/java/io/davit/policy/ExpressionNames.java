@@ -30,10 +30,10 @@ final class ExpressionNames implements Function<String, @Nullable Object> {
     private @Nullable ObjectNode shownNamespace;
 
     /**
-     * @param as the version in which the policy wants to see the objects
-     * @param matched the resource that matched, as {@code request.resource}
-     * @param namespace null where there is none, or none is shown
-     * @param param null where there is none
+     * @param as the version to which the objects are converted for the policy
+     * @param matched the resource that matched, exposed as {@code request.resource}
+     * @param namespace the Namespace; null if there is none or it is not exposed
+     * @param param the parameter object; null if there is none
      */
     ExpressionNames(
             PolicyRequest request,
@@ -48,7 +48,7 @@ final class ExpressionNames implements Function<String, @Nullable Object> {
         this.param = param;
     }
 
-    /** Null for an unknown name. */
+    /** Resolves a variable; returns null if the name is unknown. */
     @Override
     public @Nullable Object apply(String name) {
         return switch (name) {
@@ -100,7 +100,7 @@ final class ExpressionNames implements Function<String, @Nullable Object> {
                 request.name());
     }
 
-    /** Of a namespace's metadata only some parts are shown. */
+    /** Returns the Namespace with only the metadata fields that policies can access. */
     private static ObjectNode withoutOwnership(ObjectNode namespace) {
         ObjectNode shown = Json.object();
         for (String part : List.of("metadata", "spec", "status")) {
@@ -118,7 +118,7 @@ final class ExpressionNames implements Function<String, @Nullable Object> {
         return shown;
     }
 
-    /** The request as expressions and webhooks see it, without its objects. */
+    /** Returns the AdmissionRequest for expressions and webhooks, without its objects. */
     static ObjectNode shown(PolicyRequest request, GroupVersionKind kind, GroupVersionResource resource) {
         ObjectNode shown = Json.object();
         shown.set("kind", kind(kind));

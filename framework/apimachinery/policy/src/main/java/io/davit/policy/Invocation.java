@@ -53,7 +53,7 @@ public sealed interface Invocation<P extends Policy> {
      */
     record Impossible<P extends Policy>(P policy, @Nullable Binding binding, String why) implements Invocation<P> {}
 
-    /** All invocations for a request, in the order of policies and bindings. */
+    /** Returns all invocations for a request, in the order of policies and bindings. */
     static <P extends Policy> List<Invocation<P>> all(
             List<BoundPolicy<P>> policies, PolicyRequest request, ParamSource params) {
         List<Invocation<P>> all = new ArrayList<>();

@@ -21,7 +21,7 @@ import tools.jackson.databind.JsonNode;
 public record MatchConstraints(
         List<Rule> rules, List<Rule> excluded, boolean equivalent, LabelSelector namespaces, LabelSelector objects) {
 
-    /** Any request. */
+    /** Matches every request. */
     public static final MatchConstraints ANY =
             new MatchConstraints(List.of(), List.of(), false, LabelSelector.everything(), LabelSelector.everything());
 

@@ -40,7 +40,7 @@ public final class Merging {
         return complaints.size() == 1 ? complaints.getFirst() : "errors:\n  " + String.join("\n  ", complaints);
     }
 
-    /** The failure for a kind whose schema is not known. */
+    /** Creates the exception for a kind whose schema is unknown. */
     public static MutationException unknownType(GroupVersionKind kind) {
         return failed("failed to convert patch object to typed object: no corresponding type for " + kind.group() + "/"
                 + kind.version() + ", Kind=" + kind.kind());

@@ -1,6 +1,6 @@
 package io.davit.policy;
 
-/** A policy or a binding has a configuration error, which an administrator has to correct. */
+/** Thrown if a policy or binding has a configuration error, which an administrator must correct. */
 public final class MisconfiguredPolicyException extends Exception {
 
     private static final long serialVersionUID = 1L;

@@ -28,10 +28,10 @@ public record MutatingPolicy(
 
         PolicyExpression expression();
 
-        /** The expression makes an object that is merged into the present one. */
+        /** The expression evaluates to an apply configuration, which is merged into the object. */
         record Apply(PolicyExpression expression) implements Mutation {}
 
-        /** The expression makes the operations of a JSON patch. */
+        /** The expression evaluates to JSON Patch operations. */
         record Patch(PolicyExpression expression) implements Mutation {}
     }
 

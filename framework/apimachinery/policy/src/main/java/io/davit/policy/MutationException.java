@@ -1,6 +1,6 @@
 package io.davit.policy;
 
-/** A mutation cannot be applied. */
+/** Thrown if a mutation cannot be applied. */
 public final class MutationException extends Exception {
 
     private static final long serialVersionUID = 1L;

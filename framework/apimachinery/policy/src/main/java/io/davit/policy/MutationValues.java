@@ -13,7 +13,7 @@ public final class MutationValues {
 
     private MutationValues() {}
 
-    /** An object to be merged into the present one. */
+    /** Evaluates a mutation to an apply configuration. */
     public static ObjectNode configuration(
             Mutation.Apply mutation, Invocation.Ready<MutatingPolicy> invocation, PolicyRequest request)
             throws MutationException {
@@ -24,7 +24,7 @@ public final class MutationValues {
         throw new MutationException("invalid return type: " + value.typeName());
     }
 
-    /** The operations of a JSON patch. */
+    /** Evaluates a mutation to JSON Patch operations. */
     public static ArrayNode operations(
             Mutation.Patch mutation, Invocation.Ready<MutatingPolicy> invocation, PolicyRequest request)
             throws MutationException {

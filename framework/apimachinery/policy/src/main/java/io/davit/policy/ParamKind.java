@@ -7,7 +7,7 @@ import tools.jackson.databind.JsonNode;
 /** The {@code paramKind} of a policy. It may name a kind that is not served yet. */
 public record ParamKind(GroupVersionKind kind) {
 
-    /** Null when the policy takes no parameters. */
+    /** Parses a {@code paramKind}; returns null if the policy has no parameters. */
     public static @Nullable ParamKind of(JsonNode paramKind) {
         if (!paramKind.isObject()) {
             return null;

@@ -8,10 +8,10 @@ import tools.jackson.databind.JsonNode;
 /**
  * The {@code paramRef} of a binding.
  *
- * @param name one object's name; empty when there is a selector
- * @param namespace where they are; empty for the namespace of the request
- * @param selector selects them by their labels; null when there is a name
- * @param needed whether a request is refused when there are none
+ * @param name the name of the parameter object; empty if there is a selector
+ * @param namespace the namespace of the parameter objects; empty for the request's namespace
+ * @param selector the label selector; null if there is a name
+ * @param needed whether the request is denied if no parameter object is found
  */
 public record ParamReference(
         String name, String namespace, @Nullable LabelSelector selector, boolean needed) {

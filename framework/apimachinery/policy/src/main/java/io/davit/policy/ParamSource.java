@@ -7,9 +7,9 @@ import tools.jackson.databind.node.ObjectNode;
 public interface ParamSource {
 
     /**
-     * The objects of a kind.
+     * Returns the objects of a kind.
      *
-     * @throws MisconfiguredPolicyException when there is no such kind
+     * @throws MisconfiguredPolicyException if the kind does not exist
      */
     Objects of(ParamKind kind) throws MisconfiguredPolicyException;
 
@@ -17,10 +17,11 @@ public interface ParamSource {
     interface Objects {
 
         /**
-         * Those that a reference names, in the order of their names; not to be changed.
+         * Returns the referenced objects, sorted by name. Callers must not modify them.
          *
-         * @param namespace the request's; empty when it is in none
-         * @throws MisconfiguredPolicyException when there should be some and are none, or the reference does not fit the kind
+         * @param namespace the request's namespace; empty for a cluster-scoped request
+         * @throws MisconfiguredPolicyException if required objects are missing, or the reference does not fit the
+         *     kind's scope
          */
         List<ObjectNode> find(ParamReference reference, String namespace) throws MisconfiguredPolicyException;
     }

@@ -10,13 +10,18 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Finds the policies that may match a request, in a time that does not depend on how many others there are. */
+/**
+ * Indexes policies by resource, so that finding the candidates for a request does not depend on the number of other
+ * policies.
+ */
 public final class PoliciesByResource<T> {
 
     private final Map<String, List<T>> byResource = new HashMap<>();
     private final List<T> forAnyResource = new ArrayList<>();
 
-    /** @param policies in the order in which they are evaluated */
+    /**
+     * @param policies the policies in evaluation order
+     */
     public PoliciesByResource(List<T> policies, Function<T, MatchConstraints> constraints) {
         for (T policy : policies) {
             Set<String> resources = resources(constraints.apply(policy));
@@ -38,7 +43,10 @@ public final class PoliciesByResource<T> {
                 .collect(Collectors.toSet());
     }
 
-    /** The candidates for a resource. Its group and version don't count: equivalent resources differ in nothing else. */
+    /**
+     * Returns the candidates for a resource. The group and version are ignored, because equivalent resources may differ
+     * in them.
+     */
     public List<T> of(GroupResource resource) {
         return ExemptResources.contain(resource)
                 ? List.of()

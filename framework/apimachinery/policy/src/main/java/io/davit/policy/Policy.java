@@ -11,16 +11,16 @@ public sealed interface Policy permits ValidatingPolicy, MutatingPolicy {
 
     MatchConstraints constraint();
 
-    /** Null when it takes no parameters. */
+    /** Returns the parameter kind, or null if the policy has no parameters. */
     @Nullable
     ParamKind params();
 
     /** Returns whether the {@code failurePolicy} is {@code Ignore}. */
     boolean ignoresFailures();
 
-    /** By name, in the order in which they were declared. */
+    /** Returns the variables by name, in declaration order. */
     Map<String, PolicyExpression> variables();
 
-    /** Its match conditions. */
+    /** Returns the match conditions. */
     List<PolicyExpression> conditions();
 }

@@ -2,7 +2,7 @@ package io.davit.policy;
 
 import io.davit.cel.Program;
 
-/** An expression of a policy or a webhook: compiled, or why it cannot be. */
+/** An expression of a policy or webhook: either compiled, or a compile error. */
 public sealed interface PolicyExpression {
 
     /** @param text the expression as it was written */

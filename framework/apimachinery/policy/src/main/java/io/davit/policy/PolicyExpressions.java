@@ -50,7 +50,7 @@ public final class PolicyExpressions {
         return mutates;
     }
 
-    /** A variable, which later expressions may use by its name, also where it does not compile. */
+    /** Compiles a variable and declares it for later expressions, even if it does not compile. */
     public PolicyExpression variable(String name, String expression) {
         Declarations declarations = declarations(true);
         return switch (Compiler.compile(expression, declarations)) {
@@ -65,7 +65,7 @@ public final class PolicyExpressions {
         };
     }
 
-    /** A match condition, which is compiled without knowing the variables. */
+    /** Compiles a match condition, which cannot use the policy's variables. */
     public PolicyExpression condition(String expression) {
         return compile(expression, names(true), "bool", List.of(Type.BOOL));
     }

@@ -12,19 +12,19 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public interface PolicyRequest {
 
-    /** {@code CREATE}, {@code UPDATE}, {@code DELETE} or {@code CONNECT}. */
+    /** Returns {@code CREATE}, {@code UPDATE}, {@code DELETE} or {@code CONNECT}. */
     String operation();
 
-    /** The request under its own resource. */
+    /** Returns the resource and kind of the request itself. */
     MatchedVersion itself();
 
-    /** The request under the other versions (and, for events, groups) of its resource. */
+    /** Returns the equivalent resources in other versions and, for Events, other groups. */
     List<MatchedVersion> equivalents();
 
-    /** Empty for the object itself. */
+    /** Returns the subresource; empty for the main resource. */
     String subresource();
 
-    /** Empty for a name that is generated, and when a collection is deleted. */
+    /** Returns the object's name; empty if it will be generated, or if a collection is deleted. */
     String name();
 
     /** Returns the namespace: empty for a cluster-scoped object, and its own name for a Namespace. */
@@ -52,15 +52,15 @@ public interface PolicyRequest {
     @Nullable
     Map<String, String> oldLabels();
 
-    /** The new object in a version; null when there is none. */
+    /** Returns the new object converted to a version, or null if there is none. */
     @Nullable
     ObjectNode object(MatchedVersion version);
 
-    /** The object before in a version; null when there was none. */
+    /** Returns the old object converted to a version, or null if there is none. */
     @Nullable
     ObjectNode oldObject(MatchedVersion version);
 
-    /** The request's options, such as {@code CreateOptions}; empty when there are none. */
+    /** Returns the request's options, such as {@code CreateOptions}; empty if there are none. */
     ObjectNode options();
 
     boolean dryRun();

@@ -14,12 +14,15 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Type-checks the validations of a policy against the schemas of the resources that it matches. Errors become warnings in the policy's status.
+ * Type-checks the validations of a policy against the schemas of the resources that it matches. Errors become warnings
+ * in the policy's status.
  *
- * <p>Validations and what computes their messages are checked, for each kind on its own; match conditions and audit annotations are not,
- * and a variable counts only where a validation uses it: one with a fault may be anything.
+ * <p>Validation and message expressions are checked separately for each kind; match conditions and audit annotations
+ * are not checked. A variable matters only if a validation uses it, and one that does not compile has a dynamic type.
  *
- * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/validating-admission-policy/#type-checking">Type checking</a>
+ * @see <a
+ *     href="https://kubernetes.io/docs/reference/access-authn-authz/validating-admission-policy/#type-checking">Type
+ *     checking</a>
  */
 public final class PolicyTypeCheck {
 
@@ -39,8 +42,8 @@ public final class PolicyTypeCheck {
     public record TypedKind(GroupVersionKind kind, Type type) {}
 
     /**
-     * @param objects the kinds that the policy is for, in the order in which they are told
-     * @param params the type of its parameters; null when it takes none, or they are not served
+     * @param objects the kinds that the policy matches, in the order in which warnings are reported
+     * @param params the type of its parameters; null if it has none, or their kind is not served
      */
     public PolicyTypeCheck(JsonNode spec, List<TypedKind> objects, @Nullable Type params) {
         this.spec = spec;
@@ -80,7 +83,7 @@ public final class PolicyTypeCheck {
         return kind.group() + "/" + kind.version() + ", Kind=" + kind.kind();
     }
 
-    /** The names that a validation may use, the policy's variables among them. */
+    /** Returns the declarations that a validation can use, including the policy's variables. */
     private Declarations declarations(Type object, Type params) {
         Declarations names = Declarations.none()
                 .with("object", object)

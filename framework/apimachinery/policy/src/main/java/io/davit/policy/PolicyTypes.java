@@ -4,7 +4,7 @@ import io.davit.cel.Declarations;
 import io.davit.cel.Type;
 import java.util.Map;
 
-/** The CEL types of what expressions may use: users, admission requests, namespaces. */
+/** The CEL types of the variables in policy expressions: users, admission requests and namespaces. */
 public final class PolicyTypes {
 
     private static final Type TEXTS = Type.list(Type.STRING);
@@ -30,7 +30,10 @@ public final class PolicyTypes {
                     "extra",
                     Type.map(Type.STRING, TEXTS)));
 
-    /** {@code request}: an AdmissionRequest without its objects, which have names of their own, and without a uid. */
+    /**
+     * The type of {@code request}: an AdmissionRequest without its UID, and without its objects, which are separate
+     * variables.
+     */
     static final Type REQUEST = Type.object(
             "kubernetes.AdmissionRequest",
             Map.ofEntries(
@@ -77,7 +80,7 @@ public final class PolicyTypes {
                     Map.entry("resourceVersion", Type.STRING),
                     Map.entry("finalizers", TEXTS)));
 
-    /** {@code namespaceObject}: a Namespace with a part of its metadata. */
+    /** The type of {@code namespaceObject}: a Namespace with a subset of its metadata. */
     static final Type NAMESPACE = Type.object(
             "kubernetes.Namespace",
             Map.of(

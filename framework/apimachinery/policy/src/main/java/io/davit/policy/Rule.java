@@ -6,10 +6,10 @@ import java.util.List;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Operations on resources. A star stands for everything; {@code pods/*} for a resource and all its subresources, {@code *} for all resources
- * without their subresources.
+ * Matches operations on resources, with {@code *} as a wildcard. {@code pods/*} matches a resource and all its
+ * subresources, and {@code *} matches all resources but no subresources.
  *
- * @param names names of objects; empty for all
+ * @param names the object names; empty to match all
  */
 public record Rule(
         List<String> operations,
@@ -58,7 +58,10 @@ public record Rule(
         return names.isEmpty() || names.contains(name);
     }
 
-    /** A namespace is of cluster scope, though its request is in the namespace of its own name. */
+    /**
+     * Returns whether the scope matches. A Namespace is cluster-scoped, although its requests carry its name as the
+     * namespace.
+     */
     private boolean coversScope(GroupVersionResource resource, String namespace) {
         boolean cluster = namespace.isEmpty()
                 || (resource.group().isEmpty() && resource.resource().equals("namespaces"));

@@ -19,7 +19,9 @@ final class ValidationRun {
     private final ValidatingPolicy policy;
     private final Function<String, @Nullable Object> names;
 
-    /** @param names what expressions may use, beside the policy's own variables */
+    /**
+     * @param names resolves the CEL variables, other than the policy's own
+     */
     ValidationRun(ValidatingPolicy policy, Function<String, @Nullable Object> names) {
         this.policy = policy;
         this.names = names;
@@ -111,7 +113,10 @@ final class ValidationRun {
         }
     }
 
-    /** The computed message, if it is one line of a fair length; else the fixed one, else the expression. */
+    /**
+     * Returns the computed message if it is a single line within the length limit, or else the static message, or else
+     * the expression.
+     */
     private static String message(Validation validation, String computed) {
         String message = computed.strip();
         if (message.indexOf('\n') >= 0 || message.getBytes(StandardCharsets.UTF_8).length > LONGEST_MESSAGE) {

@@ -18,14 +18,16 @@ final class Variables implements Fields {
     private final Budget budget;
     private final Map<String, Outcome> outcomes = new HashMap<>();
 
-    /** @param names what the variables' expressions may use, beside these variables */
+    /**
+     * @param names resolves the other CEL variables that the expressions can use
+     */
     Variables(Map<String, PolicyExpression> expressions, Function<String, @Nullable Object> names, Budget budget) {
         this.expressions = expressions;
         this.names = names;
         this.budget = budget;
     }
 
-    /** The value of a name in the policy's expressions; null for an unknown name. */
+    /** Resolves a name in the policy's expressions; returns null if it is unknown. */
     @Nullable
     Object inScope(String name) {
         return name.equals("variables") ? this : names.apply(name);

@@ -18,7 +18,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public record WebhookMatch(MatchConstraints constraint, List<PolicyExpression> conditions) {
 
-    /** Reads a webhook of a configuration. */
+    /** Parses one webhook of a webhook configuration. */
     public static WebhookMatch of(JsonNode webhook) {
         ObjectNode constraint = Json.object();
         constraint.set("resourceRules", webhook.path("rules"));
@@ -40,7 +40,7 @@ public record WebhookMatch(MatchConstraints constraint, List<PolicyExpression> c
         return constraint.rules().isEmpty() ? null : constraint.match(request);
     }
 
-    /** Whether the match conditions hold. */
+    /** Evaluates the match conditions. */
     public Conditions conditions(PolicyRequest request, MatchedVersion as) {
         return conditions.isEmpty()
                 ? new Conditions.Hold()
@@ -50,7 +50,7 @@ public record WebhookMatch(MatchConstraints constraint, List<PolicyExpression> c
                         new ExpressionNames(request, as, request.itself().resource(), null, null));
     }
 
-    /** The {@code request} of an AdmissionReview. */
+    /** Builds the {@code request} of an AdmissionReview. */
     public static ObjectNode review(PolicyRequest request, MatchedVersion as, String uid) {
         ObjectNode review = Json.object().put("uid", uid);
         review.setAll(ExpressionNames.shown(request, as.kind(), as.resource()));

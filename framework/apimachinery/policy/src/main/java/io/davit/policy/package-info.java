@@ -1,4 +1,4 @@
-/** Admission policies written as CEL expressions, from the binding to the verdict. */
+/** Matches and evaluates CEL admission policies and their bindings. */
 @NullMarked
 package io.davit.policy;
 

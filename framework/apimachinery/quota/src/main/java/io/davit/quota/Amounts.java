@@ -26,7 +26,7 @@ public final class Amounts {
         return new Amounts();
     }
 
-    /** A resource list as the API writes it. */
+    /** Parses a {@code ResourceList}. */
     public static Amounts of(JsonNode list) {
         Amounts amounts = new Amounts();
         list.properties()
@@ -89,7 +89,7 @@ public final class Amounts {
         return byResource.containsKey(resource);
     }
 
-    /** The amount; zero when there is none. */
+    /** Returns the quantity of a resource; zero if absent. */
     public Quantity of(String resource) {
         return byResource.getOrDefault(resource, Quantity.ZERO);
     }
@@ -119,7 +119,7 @@ public final class Amounts {
         return difference;
     }
 
-    /** The increase over the amounts before; zero where there is none. */
+    /** Returns the increase over the earlier quantities; zero for those that did not increase. */
     public Amounts growthFrom(Amounts before) {
         Amounts growth = minus(before);
         growth.byResource.replaceAll((resource, amount) -> amount.max(Quantity.ZERO));
@@ -140,14 +140,14 @@ public final class Amounts {
         return filtered((resource, amount) -> amount.signum() < 0).names();
     }
 
-    /** As the API writes it. */
+    /** Serializes the quantities as a {@code ResourceList}. */
     public ObjectNode toJson() {
         ObjectNode list = Json.object();
         byResource.forEach((resource, amount) -> list.put(resource, amount.toString()));
         return list;
     }
 
-    /** As messages show it: {@code cpu=1,memory=1Gi}. */
+    /** Returns the form used in messages, such as {@code cpu=1,memory=1Gi}. */
     @Override
     public String toString() {
         return byResource.entrySet().stream()

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Set;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Counts objects. Some kinds may also be limited by their plural alone. */
+/** Counts objects. Some kinds can also be limited by their plain plural name. */
 final class CountMeter implements Meter {
 
     private static final Set<String> BY_PLURAL =

@@ -6,13 +6,13 @@ import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Counts ResourceClaims and the devices of each class that they may get. */
+/** Counts ResourceClaims and the maximum number of devices of each class that they can be allocated. */
 final class DeviceClaimMeter implements Meter {
 
     private static final String COUNT = "count/resourceclaims.resource.k8s.io";
     private static final String BY_CLASS = ".deviceclass.resource.k8s.io/devices";
 
-    /** The most devices that one claim can be given. */
+    /** The maximum number of devices that one ResourceClaim can be allocated. */
     private static final long MOST = 32;
 
     @Override

@@ -14,13 +14,13 @@ public interface Meter {
         return special == null ? new CountMeter(resource) : special;
     }
 
-    /** The name under which quotas count the objects of any resource: {@code count/<plural>.<group>}. */
+    /** Returns the name of a resource's object count quota: {@code count/<plural>.<group>}. */
     static String count(GroupResource resource) {
         return "count/"
                 + (resource.group().isEmpty() ? resource.resource() : resource.resource() + "." + resource.group());
     }
 
-    /** Whether objects of this kind use a resource that a quota names. */
+    /** Returns whether objects of this kind consume the quota resource. */
     boolean counts(String resource);
 
     /** Returns whether an object matches a scope requirement with scopeName, operator and values. */
@@ -39,7 +39,7 @@ public interface Meter {
     /** Returns an object's usage. */
     Amounts usage(ObjectNode object);
 
-    /** Whether every object uses the same, so that its metadata are enough to count it. */
+    /** Returns whether all objects have the same usage, so that their metadata is enough to count them. */
     default boolean countsOnly() {
         return false;
     }

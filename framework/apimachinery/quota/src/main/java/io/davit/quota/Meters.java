@@ -4,7 +4,7 @@ import io.davit.model.GroupResource;
 import java.util.Map;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Meters for kinds of which a quota limits more than the number of objects. */
+/** The evaluators for kinds whose quota covers more than the number of objects. */
 final class Meters {
 
     /** A no-op meter for Events and for resources that are never stored. */

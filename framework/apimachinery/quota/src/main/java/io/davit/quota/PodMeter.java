@@ -20,10 +20,10 @@ final class PodMeter implements Meter {
     private static final String HUGE_PAGES = "hugepages-";
     private static final String DEVICE_CLASS = "requests.deviceclass.resource.kubernetes.io/";
 
-    /** What a quota may name with and without {@code requests.}, and with {@code limits.}. */
+    /** The resources that a quota can name plainly, or with the prefix {@code requests.} or {@code limits.}. */
     private static final Set<String> COMPUTE = Set.of("cpu", "memory", "ephemeral-storage");
 
-    /** Each container must state these where a quota counts them. */
+    /** If a quota limits one of these, every container must specify it. */
     private static final Set<String> TO_BE_STATED =
             Set.of("cpu", "memory", "requests.cpu", "requests.memory", "limits.cpu", "limits.memory");
 
@@ -90,7 +90,7 @@ final class PodMeter implements Meter {
         return StreamSupport.stream(list.spliterator(), false);
     }
 
-    /** Where the pod as a whole states its resources, its containers need not. */
+    /** Containers need not specify resources if the pod has pod-level resources. */
     @Override
     public String missing(Set<String> counted, ObjectNode pod) {
         JsonNode spec = pod.path("spec");

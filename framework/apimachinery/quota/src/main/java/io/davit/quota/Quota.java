@@ -45,7 +45,7 @@ public record Quota(String name, Amounts hard, Amounts used, List<JsonNode> scop
         return !counted(meter).isEmpty() && scopes.stream().allMatch(scope -> meter.inScope(scope, object));
     }
 
-    /** The limited resources that objects of a kind use. */
+    /** Returns the limited resources that objects of a kind consume. */
     public Set<String> counted(Meter meter) {
         return hard.names().stream().filter(meter::counts).collect(Collectors.toCollection(TreeSet::new));
     }

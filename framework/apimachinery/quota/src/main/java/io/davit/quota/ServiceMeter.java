@@ -5,7 +5,7 @@ import java.util.stream.StreamSupport;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Counts Services, those with a load balancer, and the node ports that they ask for. */
+/** Counts Services, LoadBalancer Services, and their node ports. */
 final class ServiceMeter implements Meter {
 
     private static final String LOAD_BALANCERS = "services.loadbalancers";

@@ -10,7 +10,7 @@ import java.util.TreeSet;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Counts PersistentVolumeClaims and the storage they ask for, in all and by storage class. */
+/** Counts PersistentVolumeClaims and their requested storage, in total and by storage class. */
 final class VolumeClaimMeter implements Meter {
 
     private static final String CLAIMS = "persistentvolumeclaims";

@@ -5,7 +5,10 @@ import io.davit.model.GroupResource;
 /** The attributes of a request to authorize. */
 public sealed interface Action {
 
-    /** Such as {@code get}, {@code list} or {@code create}; of a path the HTTP method in lower case. */
+    /**
+     * Returns the verb, such as {@code get}, {@code list} or {@code create}. For a non-resource URL, it is the
+     * lowercase HTTP method.
+     */
     String verb();
 
     /** Returns a copy with another verb. */

@@ -28,7 +28,7 @@ public record Binding(String namespace, String name, RoleRef role, List<Subject>
         return new Binding(namespace, meta.name(), roleOf(object), subjects);
     }
 
-    /** The role that a binding names. */
+    /** Returns the {@code roleRef} of a binding. */
     public static RoleRef roleOf(ObjectNode binding) {
         boolean local = binding.path("roleRef").path("kind").asString("").equals("Role");
         return new RoleRef(

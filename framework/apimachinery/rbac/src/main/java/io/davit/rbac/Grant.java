@@ -16,7 +16,7 @@ final class Grant {
         return binding;
     }
 
-    /** The decision for which this grant is the reason. */
+    /** Returns an allow decision with this grant as the reason. */
     Decision allow() {
         return allow;
     }

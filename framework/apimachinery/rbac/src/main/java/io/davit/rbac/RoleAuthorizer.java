@@ -132,7 +132,7 @@ public final class RoleAuthorizer implements Authorizer {
         return missing.size() > 1 ? "[" + all + "]" : all;
     }
 
-    /** The rules of a role; null when there is none of its name. */
+    /** Returns the rules of a role, or null if it does not exist. */
     public @Nullable List<Rule> rules(RoleRef role) {
         Role found = roles.get(role);
         return found == null ? null : found.rules();

@@ -27,7 +27,7 @@ public record Rule(
         paths = List.copyOf(paths);
     }
 
-    /** Reads a rule as roles have it. */
+    /** Parses a {@code PolicyRule}. */
     public static Rule of(JsonNode rule) {
         return new Rule(
                 texts(rule.path("verbs")),
@@ -37,7 +37,7 @@ public record Rule(
                 texts(rule.path("nonResourceURLs")));
     }
 
-    /** The smallest rule that allows an action. */
+    /** Returns the narrowest rule that allows an action. */
     public static Rule allowing(Action action) {
         return switch (action) {
             case Action.OnPath on -> new Rule(List.of(on.verb()), List.of(), List.of(), List.of(), List.of(on.path()));
@@ -51,7 +51,7 @@ public record Rule(
         };
     }
 
-    /** The {@code rules} of a role. */
+    /** Parses the {@code rules} of a role. */
     public static List<Rule> all(JsonNode rules) {
         List<Rule> all = new ArrayList<>();
         rules.forEach(rule -> all.add(of(rule)));
@@ -64,7 +64,7 @@ public record Rule(
         return texts;
     }
 
-    /** Whether a rule that is known to be about the action's resource allows it. */
+    /** Returns whether the rule allows an action, given that it matches the action's resource. */
     boolean allowsThere(Action.OnResource action) {
         return has(verbs, action.verb())
                 && has(groups, action.group())
@@ -124,7 +124,7 @@ public record Rule(
         }
     }
 
-    /** A list as Go shows it. */
+    /** Formats a list as Go prints it. */
     static String quoted(List<String> values) {
         return values.stream().map(Json::quote).collect(Collectors.joining(" ", "[", "]"));
     }

@@ -33,7 +33,7 @@ public final class Correlation {
         return new Correlation(value, old, schema);
     }
 
-    /** The pair for a member that both objects have and the schema names; else null. */
+    /** Returns the correlation for a declared field that both objects have; otherwise null. */
     public @Nullable Correlation key(String name) {
         if (!(value instanceof ObjectNode map) || !(old instanceof ObjectNode before)) {
             return null;
@@ -47,7 +47,7 @@ public final class Correlation {
                 : below.computeIfAbsent(name, any -> new Correlation(now, then, known));
     }
 
-    /** The pair for an element of a map list whose keys exist in the old list; else null. */
+    /** Returns the correlation for a map list element whose keys exist in the old list; otherwise null. */
     public @Nullable Correlation index(int index) {
         Schema items = schema.items();
         if (items == null

@@ -30,7 +30,10 @@ final class EmbeddedResources {
         }
     }
 
-    /** As {@link #coerce(ObjectNode, Schema)} for a default, which stays as it is; {@code root} where it is an object of its own. */
+    /**
+     * Like {@link #coerce(ObjectNode, Schema)}, for a default value, which is not modified. {@code root} is true if the
+     * default is itself a resource.
+     */
     static void coerceDefault(FieldPath at, JsonNode value, Schema schema, boolean root, FieldErrors errors) {
         EmbeddedResources all = new EmbeddedResources();
         JsonNode copy = value.deepCopy();
@@ -44,7 +47,7 @@ final class EmbeddedResources {
         }
     }
 
-    /** The fields of metadata that {@link #coerce(ObjectNode, Schema)} dropped since metadata has no such fields. */
+    /** Returns the unknown metadata fields that {@link #coerce(ObjectNode, Schema)} dropped. */
     List<String> dropped() {
         return dropped;
     }

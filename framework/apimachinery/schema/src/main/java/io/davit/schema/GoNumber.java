@@ -31,7 +31,7 @@ public final class GoNumber {
                 + (Math.abs(exponent) < 10 ? "0" : "") + Math.abs(exponent);
     }
 
-    /** Whether a double is meant to be an integer that JSON can carry exactly. */
+    /** Returns whether a double is an integer that JSON can represent exactly. */
     static boolean isWhole(double value) {
         if (!(Math.abs(value) <= MAX_EXACT)) {
             return false;

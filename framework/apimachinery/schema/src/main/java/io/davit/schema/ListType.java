@@ -1,6 +1,9 @@
 package io.davit.schema;
 
-/** {@code x-kubernetes-list-type}: how a list is merged and what may be in it. Absent means atomic. */
+/**
+ * {@code x-kubernetes-list-type}, which determines how a list is merged and whether its elements must be unique. The
+ * default is atomic.
+ */
 public enum ListType {
     ATOMIC,
     SET,

@@ -33,7 +33,7 @@ public final class OldElements {
         return all;
     }
 
-    /** The one with the keys of an element; null when there was none, or the element lacks keys. */
+    /** Returns the old element with the same keys; null if there is none, or if the element lacks keys. */
     public @Nullable JsonNode like(JsonNode element) {
         String key = elements.isEmpty() ? null : key(element);
         return key == null ? null : elements.get(key);

@@ -15,7 +15,10 @@ final class OtherCases {
     private static final List<String> MORE_THAN_PAIRS =
             List.of("ßẞ", "Ввᲀ", "Ддᲁ", "Ооᲂ", "Ссᲃ", "Ттᲄᲅ", "Ъъᲆ", "Ѣѣᲇ", "Ꙋꙋᲈ");
 
-    /** Scripts with two cases that came later: Osage, Vithkuqi, Old Hungarian, Warang Citi, Medefaidrin and Adlam. */
+    /**
+     * The cased scripts that the regex library lacks: Osage, Vithkuqi, Old Hungarian, Warang Citi, Medefaidrin and
+     * Adlam.
+     */
     private static final int[][] LATER_SCRIPTS = {
         {0x104B0, 0x104FB},
         {0x10570, 0x105BC},
@@ -67,7 +70,7 @@ final class OtherCases {
         return out.toString();
     }
 
-    /** A group, which may say how it treats case; {@code (?i)} says so for what follows in the group around it. */
+    /** Opens a group, which may set the case flag. {@code (?i)} sets it for the rest of the enclosing group. */
     private void open() {
         int end = at + 1;
         boolean ignores = ignoresCase;
@@ -111,7 +114,10 @@ final class OtherCases {
         copy(at + 1);
     }
 
-    /** Copies a character or an escape, and says which character it means; {@link #NONE} for classes and the like. */
+    /**
+     * Copies a character or an escape, and returns the character that it matches, or {@link #NONE} for a class or
+     * similar.
+     */
     private int character() {
         int start = at;
         if (at >= pattern.length()) {
@@ -132,7 +138,7 @@ final class OtherCases {
         }
     }
 
-    /** The letters of a range in their other cases, as they stand between brackets. */
+    /** Returns the case variants of a range's letters, in character class syntax. */
     private String others(int from, int to) {
         if (!ignoresCase || to < 'ß') {
             return "";

@@ -18,12 +18,12 @@ public final class PatternLimits {
 
     private final String pattern;
     private final Deque<Integer> groups = new ArrayDeque<>();
-    /** How often the last part is repeated at most, and the most of all parts of the group so far. */
+    /** The maximum repeat count of the last element, and the highest of all elements in the group so far. */
     private int last = 1;
 
     private int most = 1;
 
-    /** How many steps the parts of this group take, the last one apart; and those of the groups around it. */
+    /** The compiled size of this group's elements except the last, and that of the enclosing groups. */
     private long size;
 
     private long lastSize;
@@ -33,7 +33,9 @@ public final class PatternLimits {
         this.pattern = pattern;
     }
 
-    /** The error, in Go's words, for a pattern that exceeds a limit; null otherwise. Syntax errors are not reported here. */
+    /**
+     * Returns Go's error message if the pattern exceeds a limit; otherwise null. Syntax errors are not reported here.
+     */
     public static @Nullable String exceeded(String pattern) {
         return new PatternLimits(pattern).exceeded();
     }
@@ -83,7 +85,7 @@ public final class PatternLimits {
                     }
                 }
                 case '*', '+', '?' -> {
-                    // repeats, but takes no more memory
+                    // These repeat without increasing the compiled size.
                 }
                 default -> part();
             }
@@ -100,7 +102,7 @@ public final class PatternLimits {
         lastSize = 1;
     }
 
-    /** The end of an escape that begins here: one character, or all that is quoted. */
+    /** Returns the end of the escape that starts here: one character, or an entire quoted sequence. */
     private int afterEscape(int start) {
         if (start + 1 < pattern.length() && pattern.charAt(start + 1) == 'Q') {
             int end = pattern.indexOf("\\E", start);
@@ -114,7 +116,7 @@ public final class PatternLimits {
         if (i < pattern.length() && pattern.charAt(i) == '^') {
             i++;
         }
-        // a bracket in front is a character
+        // A leading bracket is a literal.
         i++;
         while (i < pattern.length() && pattern.charAt(i) != ']') {
             i += pattern.charAt(i) == '\\' ? 2 : 1;
@@ -122,7 +124,7 @@ public final class PatternLimits {
         return i;
     }
 
-    /** The larger of the numbers between braces; negative when they are characters like any other. */
+    /** Returns the larger number of a repetition range; negative if the braces are literals. */
     private static int times(String range) {
         int comma = range.indexOf(',');
         String least = comma < 0 ? range : range.substring(0, comma);

@@ -50,7 +50,8 @@ public final class Pruner {
     }
 
     /**
-     * @param kept whether a list around it preserves unknown fields: then its elements do, though not what is within them
+     * @param kept whether an enclosing list preserves unknown fields, which applies to its elements but not to their
+     *     nested values
      */
     private void value(JsonNode value, @Nullable Schema schema, String path, boolean kept) {
         boolean keeps = kept || (schema != null && schema.preservesUnknownFields());

@@ -39,9 +39,9 @@ public final class Schema {
     }
 
     /**
-     * The same for callers that have read its parts already.
+     * Reads a schema whose subschemas the caller provides.
      *
-     * @param parts gives the schemas of properties, items and additional properties
+     * @param parts returns the schemas of properties, items and additional properties
      */
     public static Schema read(ObjectNode openApiV3Schema, Function<ObjectNode, Schema> parts) {
         return SchemaReader.read(openApiV3Schema, parts);
@@ -51,7 +51,10 @@ public final class Schema {
         return new Builder();
     }
 
-    /** {@code object}, {@code array}, {@code string}, {@code integer}, {@code number}, {@code boolean}, or empty when anything goes. */
+    /**
+     * Returns {@code object}, {@code array}, {@code string}, {@code integer}, {@code number} or {@code boolean}; empty
+     * if any type is allowed.
+     */
     public String type() {
         return definition == null ? from.type : definition.get().type();
     }
@@ -64,12 +67,12 @@ public final class Schema {
         return properties().get(name);
     }
 
-    /** The schema of list elements, for an array. */
+    /** Returns the schema of an array's elements. */
     public @Nullable Schema items() {
         return definition == null ? from.items : definition.get().items();
     }
 
-    /** The schema of the values of a map. */
+    /** Returns the schema of a map's values. */
     public @Nullable Schema additionalProperties() {
         return definition == null ? from.additionalProperties : definition.get().additionalProperties();
     }
@@ -78,7 +81,10 @@ public final class Schema {
         return definition == null ? from.required : definition.get().required();
     }
 
-    /** OpenAPI's {@code format}: {@code int32}, {@code date-time}, {@code int-or-string}, …; empty when absent. */
+    /**
+     * Returns the OpenAPI {@code format}, such as {@code int32}, {@code date-time} or {@code int-or-string}; empty if
+     * absent.
+     */
     public String format() {
         return definition == null ? from.format : definition.get().format();
     }
@@ -120,7 +126,9 @@ public final class Schema {
         return from.listMapKeys;
     }
 
-    /** Whether a map or object is owned as a whole ({@code x-kubernetes-map-type: atomic}). */
+    /**
+     * Returns whether {@code x-kubernetes-map-type} is {@code atomic}, so that the map or object has a single owner.
+     */
     public boolean atomicMap() {
         return !from.granularMap
                 && (from.atomicMap || (definition != null && definition.get().atomicMap()));
@@ -140,12 +148,12 @@ public final class Schema {
         return from.intOrString || (definition != null && definition.get().intOrString());
     }
 
-    /** Whether null is a value, and not the same as absent. */
+    /** Returns whether null is a valid value, distinct from an absent field. */
     public boolean nullable() {
         return from.nullable;
     }
 
-    /** {@code x-kubernetes-preserve-unknown-fields}: fields that no schema names are kept. */
+    /** {@code x-kubernetes-preserve-unknown-fields}: whether undeclared fields are exempt from pruning. */
     public boolean preservesUnknownFields() {
         return from.preservesUnknownFields;
     }
@@ -155,7 +163,7 @@ public final class Schema {
         return from.embeddedResource;
     }
 
-    /** {@code additionalProperties} where it is true or false rather than a schema; null otherwise. */
+    /** Returns {@code additionalProperties} if it is a boolean rather than a schema; otherwise null. */
     public @Nullable Boolean additionalPropertiesAllowed() {
         return from.additionalPropertiesAllowed;
     }
@@ -185,12 +193,15 @@ public final class Schema {
         return from.source;
     }
 
-    /** {@code x-kubernetes-validations} as they were written: a list of rules in CEL, or missing. */
+    /** Returns the CEL rules in {@code x-kubernetes-validations} as written, or a missing node. */
     public JsonNode rules() {
         return from.source.path("x-kubernetes-validations");
     }
 
-    /** The name of the definition this schema refers to, such as {@code io.k8s.api.core.v1.PodSpec}; empty when it is written out in place. */
+    /**
+     * Returns the name of the referenced definition, such as {@code io.k8s.api.core.v1.PodSpec}; empty for an inline
+     * schema.
+     */
     public String reference() {
         return from.reference;
     }
@@ -235,7 +246,7 @@ public final class Schema {
             return this;
         }
 
-        /** In the order given. */
+        /** Sets the properties, preserving their order. */
         public Builder properties(Map<String, Schema> values) {
             properties = values.isEmpty() ? Map.of() : new LinkedHashMap<>(values);
             return this;
@@ -361,7 +372,7 @@ public final class Schema {
             return this;
         }
 
-        /** Must not be changed any more. */
+        /** Sets the source JSON, which must not be modified afterwards. */
         public Builder source(ObjectNode value) {
             source = value;
             return this;

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Reads the schema of a custom resource from its JSON. A large one has thousands of fields, so what is empty is shared. */
+/** Parses the JSON schema of a custom resource. Large schemas have thousands of fields, so empty values are shared. */
 final class SchemaReader {
 
     private static final String EXTENSION = "x-kubernetes-";

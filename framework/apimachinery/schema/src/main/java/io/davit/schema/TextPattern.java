@@ -5,8 +5,7 @@ import com.google.re2j.PatternSyntaxException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A regular expression in RE2 syntax, compiled when first used. Matching takes linear time, and the pattern may be found anywhere in
- * a text.
+ * A lazily compiled regular expression in RE2 syntax. Matching is unanchored and takes linear time.
  *
  * @see <a href="https://github.com/google/re2/wiki/Syntax">RE2 syntax</a>
  */
@@ -19,7 +18,7 @@ public final class TextPattern {
         this.text = text;
     }
 
-    /** The syntax error in the words of Go's regexp package; null for a valid pattern. */
+    /** Returns the syntax error with the message of Go's {@code regexp} package, or null if the pattern is valid. */
     public static @Nullable String problem(String text) {
         String exceeded = PatternLimits.exceeded(text);
         if (exceeded != null) {

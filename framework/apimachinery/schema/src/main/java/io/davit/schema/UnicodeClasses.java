@@ -50,7 +50,7 @@ final class UnicodeClasses {
         }
         inBrackets = true;
         int first = pattern.startsWith("^", at + 1) ? at + 2 : at + 1;
-        // a bracket that comes first is a character like any other
+        // A leading bracket is a literal.
         copy(pattern.startsWith("]", first) ? first + 1 : first);
     }
 
@@ -77,7 +77,7 @@ final class UnicodeClasses {
         boolean caret = name.startsWith("^");
         String plain = UnicodeTable.canonical(caret ? name.substring(1) : name);
         String not = negative == caret ? "" : "^";
-        // alone, a class is negated after its letters got their counterparts, where case is ignored
+        // In case-insensitive mode, a standalone class is negated after its case variants are added.
         String ranges = WRITTEN.computeIfAbsent(inBrackets ? not + plain : plain, UnicodeTable::ranges);
         if (ranges.isEmpty()) {
             copy(braces ? end + 1 : end);

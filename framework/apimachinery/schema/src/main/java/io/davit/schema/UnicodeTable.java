@@ -12,19 +12,21 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The characters of the categories and scripts of Unicode, from {@code unicode.txt}. It is read when a pattern first names one. */
+/**
+ * The code points of Unicode's categories and scripts, loaded from {@code unicode.txt} when a pattern first uses one.
+ */
 final class UnicodeTable {
 
     private static final int END = Character.MAX_CODE_POINT + 1;
 
     private static final class Lines {
-        /** What follows a name: ranges, or an equals sign and the short name. */
+        /** Maps each name to its ranges, or to an equals sign and its short name. */
         static final Map<String, String> ALL = read();
     }
 
     private UnicodeTable() {}
 
-    /** The form in which names are compared: a capital, then small letters, nothing else. */
+    /** Normalizes a name for lookup: one uppercase letter followed by lowercase letters only. */
     static String canonical(String name) {
         String letters = name.replaceAll("[-_ ]", "");
         return letters.isEmpty()

@@ -57,7 +57,7 @@ final class ValueCheck {
         return new ValueCheck(at, true).value("", value, old, schema).told();
     }
 
-    /** As the API checks defaults: int-or-string there is anything. */
+    /** Validates a default value. As in Kubernetes, int-or-string accepts any type here. */
     static List<Cause> checkDefault(FieldPath at, JsonNode value, Schema schema) {
         return new ValueCheck(at, false).value("", value, null, schema).told();
     }
@@ -213,7 +213,10 @@ final class ValueCheck {
         return value.isNumber() ? value.isIntegralNumber() ? "int64" : "float64" : "";
     }
 
-    /** Checks {@code allOf}, {@code anyOf}, {@code oneOf} and {@code not}, without the old value: only the value as a whole may stay invalid. */
+    /**
+     * Checks {@code allOf}, {@code anyOf}, {@code oneOf} and {@code not} without the old value, because ratcheting
+     * applies only to the entire value.
+     */
     private void logic(Outcome outcome, String name, JsonNode value, Schema schema) {
         if (!schema.anyOf().isEmpty()) {
             anyOf(outcome, name, value, schema.anyOf());
@@ -304,7 +307,7 @@ final class ValueCheck {
         }
     }
 
-    /** A search takes time that grows with the text. */
+    /** Searches for the pattern, at a cost proportional to the string's length. */
     private boolean found(TextPattern pattern, String value) {
         spend(value.length() / 16);
         return pattern.foundIn(value);
@@ -403,7 +406,7 @@ final class ValueCheck {
                 : Double.compare(value.doubleValue() + 0.0, limit + 0.0);
     }
 
-    /** Whether to compare whole numbers, for which a limit loses its fraction. */
+    /** Returns whether to compare as integers, which truncates a fractional limit. */
     private static boolean areIntegers(JsonNode value, double limit) {
         return value.isIntegralNumber() && Math.abs(limit) < 0x1p63;
     }
@@ -473,7 +476,10 @@ final class ValueCheck {
         }
     }
 
-    /** The version and the kind are never what they were: both objects have been made to show the same. */
+    /**
+     * Returns a field's correlation. {@code apiVersion} and {@code kind} have none, because both objects were converted
+     * to the same values.
+     */
     private @Nullable Correlation member(@Nullable Correlation old, String name, String key) {
         boolean type = name.isEmpty() && (key.equals("apiVersion") || key.equals("kind"));
         return old == null || type ? null : old.key(key);

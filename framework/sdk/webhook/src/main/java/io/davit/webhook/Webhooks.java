@@ -159,7 +159,7 @@ public final class Webhooks implements SmartLifecycle {
                 Thread.sleep(settings.interval());
             }
         } catch (InterruptedException e) {
-            // The application stops.
+            // The application is shutting down.
         } finally {
             Thread.interrupted();
             end(server, registry);

@@ -33,7 +33,7 @@ record ApplicationOperators(
         try {
             return operators.clusters().stream().allMatch(OperatorCluster::cachesMatchServer);
         } catch (KubernetesClientException e) {
-            return false; // such as while the API server reloads a CRD
+            return false; // For example, while the API server reloads a CRD.
         }
     }
 

@@ -122,7 +122,9 @@ final class FaultExploration {
         return new AssertionError("When " + present + ", the test fails:\n" + thrown.getMessage() + again(), thrown);
     }
 
-    /** @throws AssertionError that names the fault, if it is one that can keep the operators from starting */
+    /**
+     * @throws AssertionError that names the fault, if that fault can prevent the operators from starting
+     */
     void notStarted(Throwable reason) {
         if (needsOwnProcess(present)) {
             throw new AssertionError(
@@ -131,9 +133,9 @@ final class FaultExploration {
     }
 
     /**
-     * The test has passed.
+     * Checks the final state of a run whose test has passed.
      *
-     * @throws AssertionError if the run ended in another way than those without a fault
+     * @throws AssertionError if it differs from that of the fault-free runs
      */
     void passed(FaultRun run) {
         if (first == null) {
@@ -231,7 +233,7 @@ final class FaultExploration {
         try {
             return wanted.differences(run.ending()).isEmpty();
         } catch (AssertionError e) {
-            return false; // the operators never rest: the difference says more
+            return false; // The operators never become idle; the state difference is more informative.
         }
     }
 

@@ -84,7 +84,7 @@ final class FaultExtension implements TestTemplateInvocationContextProvider {
     private record RunOfTest(FaultExploration exploration, ExploredApplication application)
             implements BeforeEachCallback, InvocationInterceptor {
 
-        /** The store closes the run when the test is over. */
+        /** JUnit's extension store closes the run when the test ends. */
         @Override
         public void beforeEach(ExtensionContext context) {
             try {

@@ -265,7 +265,7 @@ final class FaultRun implements RunningOperators, AutoCloseable {
         try {
             application.own().getBean(TestNamespace.class).keep(new CleanUp(run, namespace).run());
             if (leavesProcess && comesToRest()) {
-                // A write that was under way may have outlived the namespace.
+                // An in-flight write may have arrived after the namespace was discarded.
                 SharedCluster.get().discard(namespace);
                 handOver();
             }

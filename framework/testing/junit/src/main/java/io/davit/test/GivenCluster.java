@@ -35,7 +35,7 @@ final class GivenCluster extends SharedCluster {
         return config;
     }
 
-    /** An API server without nodes, such as {@code davit up}, has nothing to run them on. */
+    /** Returns whether the cluster can run pods. An API server without nodes, such as {@code davit up}, cannot. */
     @Override
     boolean runsPods() {
         return runsPods;

@@ -159,7 +159,7 @@ final class LiveCluster implements TestCluster {
             }
         }
         if (object instanceof PersistentVolumeClaim && SharedCluster.get().hasControllerManager()) {
-            return awaitReady(object); // the volume controller would reset a pretended phase
+            return awaitReady(object); // The volume controller would reset a simulated phase.
         }
         awaitQuiet();
         Place place = place(kind, name);
@@ -175,7 +175,10 @@ final class LiveCluster implements TestCluster {
                 kind);
     }
 
-    /** A Job is ready once it has started, but a pretended one is complete. */
+    /**
+     * Waits for the workload's controller. A Job counts as ready once it has started, but a simulated one must
+     * complete.
+     */
     private <T extends HasMetadata> T awaitController(Class<T> kind, T object) {
         if (!(object instanceof Job)) {
             return awaitReady(object);

@@ -10,7 +10,10 @@ import java.util.stream.Stream;
 /** The objects of all kinds in a namespace. */
 record NamespaceContent(KubernetesClient client, String namespace) {
 
-    /** Whether deleting them may need the application: to handle a finalizer, or to convert a custom resource. */
+    /**
+     * Returns whether deleting the objects may need the application, to handle a finalizer or to convert a custom
+     * resource.
+     */
     boolean mayNeedOperators() {
         try {
             return Stream.concat(

@@ -261,7 +261,7 @@ final class OperatorAccount implements DisposableBean {
         made.add(object);
     }
 
-    /** The operators have stopped. */
+    /** Called after the operators have stopped. */
     @Override
     public void destroy() {
         made.reversed().forEach(object -> administrator.resource(object).delete());

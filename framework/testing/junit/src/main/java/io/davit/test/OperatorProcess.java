@@ -44,7 +44,10 @@ record OperatorProcess(
             return new Surroundings(namespace, config, json, outside);
         }
 
-        /** As a bean it comes after those that make the test's beans. */
+        /**
+         * Registers the shared beans. {@link ProvidedBeans} is registered as a bean, so that it runs after the
+         * post-processors that define the test's beans.
+         */
         void register(BeanDefinitionRegistry beans) {
             beans.registerBeanDefinition(
                     "davitTestOutside", new RootBeanDefinition(ProvidedBeans.class, () -> outside));

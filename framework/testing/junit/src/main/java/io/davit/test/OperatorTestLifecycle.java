@@ -41,7 +41,7 @@ final class OperatorTestLifecycle implements TestExecutionListener {
                 && context.hasApplicationContext()) {
             TestNamespace namespace = context.getApplicationContext().getBean(TestNamespace.class);
             context.markApplicationContextDirty(HierarchyMode.EXHAUSTIVE);
-            namespace.refuse(); // thrown while the context closes, it would only be logged
+            namespace.refuse(); // An exception thrown while the context closes would only be logged.
         }
     }
 }

@@ -19,7 +19,7 @@ record Place(String apiVersion, String kind, @Nullable String namespace, String 
                 name);
     }
 
-    /** Of an object that was read or applied. */
+    /** Returns the reference to an object that was read or applied. */
     static Place of(HasMetadata object) {
         return new Place(
                 object.getApiVersion(),
@@ -32,13 +32,13 @@ record Place(String apiVersion, String kind, @Nullable String namespace, String 
         return apiVersion.equals(HasMetadata.getApiVersion(type)) && kind.equals(HasMetadata.getKind(type));
     }
 
-    /** Whether the kind is a custom resource: the groups of Kubernetes itself have one word, or end with {@code .k8s.io}. */
+    /** Returns whether the kind is a custom resource. Built-in groups have no dot, or end with {@code .k8s.io}. */
     boolean isCustom() {
         String group = apiVersion.contains("/") ? apiVersion.substring(0, apiVersion.indexOf('/')) : "";
         return group.contains(".") && !group.endsWith(".k8s.io");
     }
 
-    /** {@code WebPage hello}. */
+    /** Returns the kind and name, such as {@code WebPage hello}. */
     @Override
     public String toString() {
         return kind + " " + name;

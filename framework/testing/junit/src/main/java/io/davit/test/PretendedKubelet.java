@@ -15,7 +15,8 @@ import java.util.Set;
 /**
  * Reports the pods of one workload as ready, or those of a Job as succeeded, until it is closed.
  *
- * <p>For a cluster with controllers and no nodes, where the controller would overwrite a pretended status of the workload itself.
+ * <p>It is for clusters with controllers but no nodes, where the controller would overwrite a simulated status on the
+ * workload itself.
  */
 final class PretendedKubelet implements ResourceEventHandler<Pod>, AutoCloseable {
 

@@ -126,7 +126,7 @@ final class PretendedStatus {
                 .build();
     }
 
-    /** On a cluster of one node. */
+    /** Returns the status of a DaemonSet on a single-node cluster. */
     private static Object daemonSet(long generation) {
         return new DaemonSetStatusBuilder()
                 .withObservedGeneration(generation)

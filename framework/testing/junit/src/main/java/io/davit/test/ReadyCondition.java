@@ -48,7 +48,7 @@ record ReadyCondition(boolean isTrue, String reason, String message) {
         return (own == null ? all : own) instanceof Number observed ? observed.longValue() : Long.MAX_VALUE;
     }
 
-    /** {@code Ready is False: Missing: no Secret ca}. */
+    /** Returns a description such as {@code Ready is False: Missing: no Secret ca}. */
     @Override
     public String toString() {
         return "Ready is " + (isTrue ? "True" : "False") + (reason.isEmpty() ? "" : ": " + reason)

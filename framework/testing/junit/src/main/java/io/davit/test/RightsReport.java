@@ -40,7 +40,7 @@ final class RightsReport {
         return finds;
     }
 
-    /** After the last test. */
+    /** Called after the last test. */
     synchronized void end() {
         if (finds) {
             update();
@@ -58,7 +58,7 @@ final class RightsReport {
                 LOG.info("{}: no test needed permission to {}", reason, String.join(", or to ", rights)));
     }
 
-    /** Such as {@code get pods/log}. */
+    /** Returns a description such as {@code get pods/log}. */
     static String describe(Right right) {
         return String.join(", ", right.verbs()) + " " + right.resource();
     }

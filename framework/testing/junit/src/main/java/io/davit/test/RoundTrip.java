@@ -45,7 +45,7 @@ public final class RoundTrip {
     private final Class<? extends CustomResource<?, ?>> other;
     private final Map<String, Function<RandomGenerator, ?>> given = new HashMap<>();
 
-    @SuppressWarnings({"unchecked", "rawtypes"}) // the type parameters of the interface say so
+    @SuppressWarnings({"unchecked", "rawtypes"}) // The interface's type parameters guarantee the types.
     private RoundTrip(Conversion conversion) {
         Class<?>[] versions = GenericTypeResolver.resolveTypeArguments(conversion.getClass(), Conversion.class);
         if (versions == null) {

@@ -39,7 +39,7 @@ public final class RunningDavit implements AutoCloseable {
     private static final String ADMINISTRATOR = "admin";
     private static final int PATIENCE = 60_000;
 
-    /** In milliseconds: a busy machine may need long for the first handshakes of a hundred watches. */
+    /** The timeout in milliseconds, which allows for the initial handshakes of a hundred watches on a busy machine. */
     private static final int CONNECTION_TIMEOUT = 60_000;
 
     private final Store store = MemoryStore.create();
@@ -54,7 +54,7 @@ public final class RunningDavit implements AutoCloseable {
         all.add(token(ADMINISTRATOR, List.of("system:masters")));
         users.forEach((name, groups) -> all.add(token(name, groups)));
         Keyring keyring = Keyring.inMemory(HostNames.ofApiServer("10.0.0.1"), Clock.systemUTC());
-        // what an operator stores here fits into any cluster
+        // Applies etcd's limits, so that whatever an operator stores here fits into any cluster.
         DavitServerOptions options = DavitServerOptions.of(store, keyring)
                 .withClock(clock)
                 .withTokens(all)
@@ -125,7 +125,7 @@ public final class RunningDavit implements AutoCloseable {
         return token;
     }
 
-    /** Where the objects are kept. */
+    /** Returns the server's store. */
     Store store() {
         return store;
     }

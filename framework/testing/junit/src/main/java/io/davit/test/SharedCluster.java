@@ -106,12 +106,12 @@ abstract sealed class SharedCluster implements AutoCloseable permits EmbeddedClu
 
     /** Returns whether the cluster's own controllers are idle, as far as is known. */
     boolean isQuiet() {
-        // A remote cluster cannot tell. The round trip gives watch events more time when it is slow.
+        // A remote cluster cannot report pending events. If it is slow, this round trip gives them more time.
         client().namespaces().withName("default").get();
         return true;
     }
 
-    /** Changes with every write to the cluster; empty where that is not known without a request. */
+    /** Returns the cluster's current revision; empty if that would take a request. */
     OptionalLong revision() {
         return OptionalLong.empty();
     }

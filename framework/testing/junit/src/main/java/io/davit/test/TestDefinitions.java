@@ -75,7 +75,7 @@ final class TestDefinitions {
         return installed.values().stream().map(TestDefinitions::kind).toList();
     }
 
-    /** In the storage version, which is readable without a conversion webhook. */
+    /** Returns the CRD's kind in its storage version, which is readable without a conversion webhook. */
     private static Place kind(CustomResourceDefinition definition) {
         String version = definition.getSpec().getVersions().stream()
                 .filter(CustomResourceDefinitionVersion::getStorage)

@@ -24,7 +24,7 @@ record TestWebhooks(SharedCluster cluster, String name, Map<String, Object> prop
 
     private static final Logger LOG = LoggerFactory.getLogger(TestWebhooks.class);
 
-    /** An API server that cannot reach this JVM by then never will. */
+    /** If the API server cannot reach this JVM within this time, registration fails. */
     private static final Duration LONGEST_REGISTRATION = Duration.ofSeconds(30);
 
     /** Call before the application's auto-configurations are evaluated. */
@@ -43,7 +43,7 @@ record TestWebhooks(SharedCluster cluster, String name, Map<String, Object> prop
                 "davit.webhook.start-timeout", Collections.min(List.of(cluster.timeout(), LONGEST_REGISTRATION)));
     }
 
-    /** A conversion webhook serves the whole cluster, so a CRD that the tests did not install keeps its own. */
+    /** Skips CRDs that the tests did not install, because a conversion webhook applies to the whole cluster. */
     @Override
     public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {
         if (!(cluster instanceof GivenCluster) || cluster.settings().webhooks() == null) {

@@ -19,7 +19,7 @@ final class UnchangedObjects {
         this.objects = objects;
     }
 
-    /** The object as it is now. */
+    /** Returns the current state of an object. */
     synchronized Optional<GenericKubernetesResource> at(Place place) {
         OptionalLong now = cluster.revision();
         if (now.isEmpty() || !now.equals(revision)) {

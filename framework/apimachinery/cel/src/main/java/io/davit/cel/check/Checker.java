@@ -37,7 +37,7 @@ public final class Checker {
             .enableHeterogeneousNumericComparisons(true)
             .build();
 
-    /** Names of types that are values. */
+    /** The type names that can be used as values. */
     private static final Map<String, CelType> TYPE_NAMES = Map.ofEntries(
             Map.entry("int", SimpleType.INT),
             Map.entry("uint", SimpleType.UINT),
@@ -139,7 +139,7 @@ public final class Checker {
                 }
                 case IDENT -> name(Expressions.qualifiedName(expr), variables, types, names);
                 default -> {
-                    // names nothing
+                    // Not a reference.
                 }
             }
         });

@@ -9,7 +9,7 @@ public interface DeclaredType {
 
     CelType celType();
 
-    /** Whether it has fields that the type names. */
+    /** Returns whether this is an object type with declared fields. */
     boolean isObject();
 
     boolean isOptional();
@@ -21,7 +21,7 @@ public interface DeclaredType {
     @Nullable
     DeclaredType element();
 
-    /** The fields that expressions may name, by their escaped names. */
+    /** Returns the fields that expressions can select, by their escaped names. */
     Map<String, ? extends DeclaredType> fields();
 
     /** Returns the field for an identifier in an expression, where reserved words need not be escaped. */

@@ -66,7 +66,10 @@ public final class Expressions {
         return negative;
     }
 
-    /** {@code a.b.c} for an expression that may be a qualified name; empty for any other. */
+    /**
+     * Returns the dotted name, such as {@code a.b.c}, if the expression can be a qualified name; otherwise an empty
+     * string.
+     */
     public static String qualifiedName(CelExpr expr) {
         return switch (expr.getKind()) {
             case IDENT -> expr.ident().name();

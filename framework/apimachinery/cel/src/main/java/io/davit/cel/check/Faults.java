@@ -104,7 +104,7 @@ final class Faults {
         return deepest >= DEEPEST;
     }
 
-    /** The kind of number that begins at a place. */
+    /** Returns the type of the number literal that starts at a location. */
     private String literal(CelSourceLocation location) {
         String rest = rest(location);
         int end = 0;
@@ -118,7 +118,7 @@ final class Faults {
         return !number.startsWith("0x") && (number.contains(".") || number.contains("e")) ? "double" : "int";
     }
 
-    /** ANTLR shows line ends and tabs as escapes here, and as they are in Go. */
+    /** Unescapes line breaks and tabs, which ANTLR escapes in Java but not in Go. */
     private String unescaped(String message, CelSourceLocation location) {
         int quote = message.indexOf('\'');
         String escaped = message.substring(quote + 1, message.length() - 1);
@@ -217,7 +217,7 @@ final class Faults {
         }
     }
 
-    /** Adds a fault at an expression. */
+    /** Adds an error at the position of an expression. */
     void add(CelSource source, long id, String message) {
         Integer offset = source.getPositionsMap().get(id);
         CelSourceLocation location = offset == null
@@ -245,7 +245,7 @@ final class Faults {
         faults.add(new Fault(location.getLine(), location.getColumn(), message));
     }
 
-    /** Types between commas, but not those within parentheses. */
+    /** Splits a comma-separated list of types, ignoring commas within parentheses. */
     private static List<String> types(String list) {
         List<String> types = new ArrayList<>();
         int depth = 0;

@@ -138,7 +138,10 @@ final class Macros {
         });
     }
 
-    /** {@code optional.optMap(v, expression)}: the value is bound to a name by a fold over nothing. */
+    /**
+     * Expands {@code optional.optMap(v, expression)}, binding the value to a name with a comprehension over an empty
+     * range.
+     */
     private static Optional<CelExpr> withValue(
             CelMacroExprFactory make, CelExpr target, ImmutableList<CelExpr> args, String name) {
         CelExpr variable = args.get(0);
@@ -163,7 +166,7 @@ final class Macros {
     private static Optional<CelExpr> sorted(CelMacroExprFactory make, CelExpr target, ImmutableList<CelExpr> args) {
         switch (target.getKind()) {
             case LIST, SELECT, IDENT, COMPREHENSION, CALL -> {
-                // a list may come of it
+                // The result may be a list.
             }
             default -> {
                 return Optional.of(fault(

@@ -37,7 +37,7 @@ final class ObjectTypes implements CelTypeProvider {
         this.patches = patches;
     }
 
-    /** Adds the objects that a value of the type is or holds. */
+    /** Registers the object types that the type is or contains. */
     void add(DeclaredType type) {
         if (type.isObject()) {
             known.put(type.celType().name(), type);

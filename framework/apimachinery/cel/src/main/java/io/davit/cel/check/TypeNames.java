@@ -24,7 +24,7 @@ public final class TypeNames {
         return withParameters(name, type, TypeNames::format);
     }
 
-    /** As they are declared. */
+    /** Formats a type as it is declared. */
     public static String declared(CelType type) {
         String name = switch (type.kind()) {
             case NULL_TYPE -> "null_type";

@@ -318,7 +318,7 @@ final class CallEstimates {
         return size == null ? Range.UNKNOWN : size;
     }
 
-    /** The elements of a list; null for what has none. */
+    /** Returns the node for a list's elements, or null if it is not a list. */
     private static @Nullable Node element(Node list) {
         if (list.type().parameters().isEmpty()) {
             return null;

@@ -30,7 +30,7 @@ public final class CostEstimator {
     private static final Range MAP = Range.of(30);
     private static final Range OBJECT = Range.of(40);
 
-    /** Sizes of keys and values of a list or map that the expression makes. */
+    /** The key and value sizes of a list or map that the expression creates. */
     private record Entries(boolean list, Range key, Range value) {
 
         static @Nullable Entries union(@Nullable Entries a, @Nullable Entries b) {
@@ -38,7 +38,7 @@ public final class CostEstimator {
         }
     }
 
-    /** A variable of a macro. */
+    /** A comprehension variable. */
     private record Local(
             @Nullable List<String> path,
             @Nullable Range size,
@@ -151,7 +151,7 @@ public final class CostEstimator {
                 && !fold.accuVar().equals("__result__");
     }
 
-    /** A macro that only gives a value a name. */
+    /** Estimates a macro that only binds a value to a name. */
     private Range binding(CelExpr expr) {
         CelExpr.CelComprehension fold = expr.comprehension();
         Range sum = cost(fold.iterRange()).plus(cost(fold.accuInit()));
@@ -286,7 +286,7 @@ public final class CostEstimator {
         return expr.call().args().get(argument);
     }
 
-    /** Without the arguments. */
+    /** Estimates a call of a standard function, excluding its arguments. */
     private CallEstimate ofLanguage(CelExpr expr, String overload, @Nullable Node target, List<Node> args) {
         switch (overload) {
             case "string_format" -> {
@@ -365,7 +365,7 @@ public final class CostEstimator {
         return new Node(path, type(expr), expr, size(expr));
     }
 
-    /** The name after {@code .?} is a constant that no type was found for. */
+    /** Returns the type of an expression. The name after {@code .?} is a constant without a checked type. */
     private CelType type(CelExpr expr) {
         return ast.getType(expr.id()).orElse(SimpleType.DYN);
     }
@@ -426,7 +426,7 @@ public final class CostEstimator {
         };
     }
 
-    /** The size that the declared type of a variable allows for a part of it. */
+    /** Returns the size range that a variable's declared type allows for the value at a path. */
     private @Nullable Range sizeAt(List<String> path) {
         DeclaredType type = variables.get(path.getFirst());
         if (type == null) {

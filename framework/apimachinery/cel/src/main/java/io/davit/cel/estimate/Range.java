@@ -22,7 +22,7 @@ public record Range(long min, long max) {
         return new Range(product(min, other.min), product(max, other.max));
     }
 
-    /** Rounded up. */
+    /** Multiplies the range, rounding up. */
     Range times(double factor) {
         return new Range(scaled(min, factor), scaled(max, factor));
     }

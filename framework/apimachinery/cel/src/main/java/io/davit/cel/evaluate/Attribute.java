@@ -17,7 +17,7 @@ final class Attribute extends Step {
 
     /** The root of an attribute. */
     abstract static class Base {
-        /** The value, which may be a failure. */
+        /** Resolves the value, which may be an error value. */
         abstract Object resolve(Evaluation evaluation);
 
         /** Returns whether the access itself costs 1. A conditional does not. */
@@ -36,7 +36,7 @@ final class Attribute extends Step {
         this.presence = presence;
     }
 
-    /** The attribute that begins with any other step. */
+    /** Returns an attribute whose base is the result of a step. */
     static Attribute of(Step step) {
         return step instanceof Attribute attribute && !attribute.presence
                 ? attribute
@@ -99,7 +99,7 @@ final class Attribute extends Step {
         return optional ? Optional.of(value) : value;
     }
 
-    /** A variable that the caller gives. */
+    /** A variable that the caller provides. */
     static final class Variable extends Base {
 
         private final String name;

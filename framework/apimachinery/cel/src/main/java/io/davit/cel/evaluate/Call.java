@@ -4,7 +4,7 @@ import io.davit.cel.library.Function;
 import io.davit.cel.library.RunCost;
 import io.davit.cel.value.Failure;
 
-/** A call of a function. Its arguments are computed first; a failure among them is its result. */
+/** A function call. The arguments are evaluated first, and an error in any of them is the result. */
 final class Call extends Step {
 
     private final Step[] arguments;

@@ -42,7 +42,7 @@ final class Evaluation {
 
     void spend(long amount) {
         cost += amount;
-        // a sum beyond 63 bits is beyond every limit
+        // A sum that overflows exceeds every limit.
         if (cost > limit || cost < 0) {
             throw CostExceeded.INSTANCE;
         }

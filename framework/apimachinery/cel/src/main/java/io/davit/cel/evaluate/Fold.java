@@ -16,7 +16,7 @@ final class Fold extends Step {
     private final Step range;
     private final int accumulator;
     private final int variable;
-    /** The second variable's slot, or -1 where there is one variable. */
+    /** The slot of the second variable, or -1 if there is only one. */
     private final int second;
 
     private final Step condition;

@@ -11,7 +11,7 @@ final class Logic extends Step {
 
     private final Step left;
     private final Step right;
-    /** True for {@code ||}. */
+    /** The operand value that short-circuits: true for {@code ||}. */
     private final boolean deciding;
 
     Logic(Step left, Step right, boolean deciding) {

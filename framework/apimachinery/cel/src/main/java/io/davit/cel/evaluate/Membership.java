@@ -19,7 +19,7 @@ final class Membership extends Step {
         this.set = set;
     }
 
-    /** Null when the list holds more than plain scalars. */
+    /** Returns the optimized step, or null if the list has elements other than scalars. */
     static @Nullable Step of(Step value, ListValue list) {
         if (list.size() == 0) {
             return new Constant(false);

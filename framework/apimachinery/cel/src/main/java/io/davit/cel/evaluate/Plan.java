@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A checked expression, ready to be evaluated any number of times by any thread. */
+/** An executable form of a checked expression. It is reusable and thread-safe. */
 public final class Plan {
 
     /** The result of an evaluation. */
@@ -15,7 +15,7 @@ public final class Plan {
         long cost();
     }
 
-    /** With a value, which may be a {@link Failure}. */
+    /** The evaluation completed with a value, which may be a {@link Failure}. */
     public record Done(Object value, long cost) implements Run {}
 
     /** The cost limit was exceeded. */
@@ -53,7 +53,7 @@ public final class Plan {
         return variables;
     }
 
-    /** Evaluates; a variable that is null is missing. */
+    /** Evaluates the expression. A variable whose value is null counts as missing. */
     public Run run(java.util.function.Function<String, @Nullable Object> values, long limit) {
         Evaluation evaluation = new Evaluation(values, variables.size(), locals, limit);
         try {

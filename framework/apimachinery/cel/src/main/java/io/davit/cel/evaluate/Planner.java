@@ -159,8 +159,8 @@ final class Planner {
             return new Constant(value);
         }
         Function.Body prepared = ConstantPatterns.prepared(name, arguments, body);
-        // as cel-go plans calls of more than two arguments, of patterns that it has compiled, and of what it has yet to
-        // find
+        // cel-go stops at the first failed argument in calls with more than two arguments, a precompiled pattern or
+        // dynamic dispatch.
         boolean impatient = arguments.length > 2 || prepared != body || overload.isEmpty() && function.dispatches();
         return new Call(arguments, prepared, RunCost.of(name, overload), impatient);
     }

@@ -8,7 +8,7 @@ import io.davit.cel.value.TypeName;
 import io.davit.cel.value.Unsigned;
 import org.jspecify.annotations.Nullable;
 
-/** One step from a value to a part of it: {@code .name}, {@code [index]}, or their optional forms. Costs 1. */
+/** Selects a part of a value with {@code .name}, {@code [index]}, or their optional forms, at a cost of 1. */
 abstract class Qualifier {
 
     private final boolean optional;

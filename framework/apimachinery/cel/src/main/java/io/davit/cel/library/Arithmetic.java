@@ -112,7 +112,7 @@ final class Arithmetic {
         }
     }
 
-    /** Durations are 64 bits of nanoseconds. */
+    /** Checks that a duration fits into 64 bits of nanoseconds. */
     private static Object bounded(Duration duration) {
         try {
             long nanos = duration.toNanos();

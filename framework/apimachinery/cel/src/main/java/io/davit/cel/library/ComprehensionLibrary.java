@@ -42,7 +42,7 @@ final class ComprehensionLibrary {
                 .build());
     }
 
-    /** Only a macro calls this, with the map that it began. */
+    /** Returns the accumulator map. Only macros call this, with a map that they created. */
     private static PlainMap growing(MapValue map) {
         return map instanceof PlainMap plain ? plain : new PlainMap();
     }

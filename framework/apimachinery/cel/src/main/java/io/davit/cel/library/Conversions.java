@@ -138,7 +138,7 @@ final class Conversions {
         };
     }
 
-    /** Java also reads the digits of other scripts. */
+    /** Returns an empty string for non-ASCII input, because Java would also parse the digits of other scripts. */
     private static String ascii(String text) {
         return text.chars().allMatch(c -> c < 0x80) ? text : "";
     }

@@ -14,9 +14,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Named formats of strings.
+ * The CEL functions that validate strings against named formats.
  *
- * @see <a href="https://kubernetes.io/docs/reference/using-api/cel/#kubernetes-format-library">Kubernetes format library</a>
+ * @see <a href="https://kubernetes.io/docs/reference/using-api/cel/#kubernetes-format-library">Kubernetes format
+ *     library</a>
  */
 final class FormatLibrary {
 

@@ -21,7 +21,7 @@ public final class Function {
         Object call(Object[] arguments);
     }
 
-    /** One signature. */
+    /** One overload of a function. */
     public record Overload(String id, boolean member, CelType result, List<CelType> parameters, Body body) {
 
         /** Returns whether the runtime arguments match the signature. */
@@ -146,13 +146,13 @@ public final class Function {
             this.name = name;
         }
 
-        /** {@code name(parameters…)}. */
+        /** Adds an overload that is called as {@code name(parameters…)}. */
         public Builder global(String id, CelType result, List<CelType> parameters, Body body) {
             overloads.add(new Overload(id, false, result, parameters, body));
             return this;
         }
 
-        /** {@code target.name(others…)}; the target is the first of the parameters. */
+        /** Adds an overload that is called as {@code target.name(others…)}. The target is the first parameter. */
         public Builder member(String id, CelType result, List<CelType> parameters, Body body) {
             overloads.add(new Overload(id, true, result, parameters, body));
             return this;

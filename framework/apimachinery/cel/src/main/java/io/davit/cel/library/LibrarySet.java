@@ -23,7 +23,7 @@ public final class LibrarySet {
         return Base.SET;
     }
 
-    /** As {@link #base}, and what mutations need to write JSON pointers. */
+    /** Like {@link #base}, plus the function with which mutations escape JSON pointers. */
     public static LibrarySet mutation() {
         return Mutation.SET;
     }

@@ -17,9 +17,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Functions on lists: Kubernetes' own, CEL's list extension in version 3, and sets.
+ * The CEL functions for lists: Kubernetes' list library, version 3 of CEL's list extension, and the sets extension.
  *
- * @see <a href="https://kubernetes.io/docs/reference/using-api/cel/#kubernetes-list-library">Kubernetes list library</a>
+ * @see <a href="https://kubernetes.io/docs/reference/using-api/cel/#kubernetes-list-library">Kubernetes list
+ *     library</a>
  */
 final class ListLibrary {
 
@@ -148,7 +149,7 @@ final class ListLibrary {
         Function.Builder sort = Function.named("sort");
         Function.Builder sortBy = Function.named("@sortByAssociatedKeys");
         COMPARABLE.forEach((word, type) -> {
-            // as cel-go names the types here
+            // The type names match cel-go's.
             String name = type.kind() == CelKind.DURATION || type.kind() == CelKind.TIMESTAMP ? type.name() : word;
             sort.member(
                     "list_" + name + "_sort",
@@ -279,7 +280,7 @@ final class ListLibrary {
         return new PlainList(numbers);
     }
 
-    /** 0, 1, 2, … */
+    /** The lazy list 0, 1, 2 and so on. */
     private static final class Range extends ListValue {
 
         private final int size;

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Values that may be absent.
+ * The CEL functions for optional values.
  *
  * @see <a href="https://github.com/google/cel-spec/wiki/proposal-246">Optional values</a>
  */

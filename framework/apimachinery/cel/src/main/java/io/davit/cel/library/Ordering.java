@@ -6,12 +6,12 @@ import java.time.Duration;
 import java.time.OffsetDateTime;
 import org.jspecify.annotations.Nullable;
 
-/** The order of two values of the same type. */
+/** Compares two values of the same type. */
 final class Ordering {
 
     private Ordering() {}
 
-    /** Negative, 0 or positive; null for values that cannot be compared. */
+    /** Returns a negative number, zero or a positive number, or null if the values are not comparable. */
     static @Nullable Integer of(Object a, Object b) {
         if (Numeric.isNumber(a) && Numeric.isNumber(b)) {
             return Numeric.compare(a, b);
@@ -31,7 +31,7 @@ final class Ordering {
         return a instanceof Bytes left && b instanceof Bytes right ? Integer.valueOf(left.compareTo(right)) : null;
     }
 
-    /** By code points, which is the order of UTF-8 bytes; Java's own is that of UTF-16. */
+    /** Compares strings by code points, which matches UTF-8 byte order. Java's natural order is by UTF-16 units. */
     private static int compare(String a, String b) {
         int length = Math.min(a.length(), b.length());
         for (int i = 0; i < length; i++) {

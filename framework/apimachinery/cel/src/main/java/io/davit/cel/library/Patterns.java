@@ -11,15 +11,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** Functions that take a pattern, in RE2's syntax and linear time. */
+/** Implements the regular expression functions, with RE2 syntax and linear running time. */
 public final class Patterns {
 
-    /** Those whose second argument is a pattern. */
+    /** The functions whose second argument is a pattern. */
     public static final Set<String> FUNCTIONS = Set.of("matches", "find", "findAll");
 
     private Patterns() {}
 
-    /** A {@link Pattern}, or a {@link Failure} in Go's words. */
+    /** Returns the compiled {@link Pattern}, or a {@link Failure} with Go's error message. */
     public static Object compile(String text) {
         String exceeded = PatternLimits.exceeded(text);
         if (exceeded != null) {
@@ -32,7 +32,7 @@ public final class Patterns {
         }
     }
 
-    /** The function with its pattern compiled already. */
+    /** Returns the function's implementation for a precompiled pattern. */
     public static Function.Body with(String function, Pattern pattern) {
         return arguments -> {
             if (!(arguments[0] instanceof String text)) {

@@ -12,7 +12,7 @@ import java.util.Optional;
 @FunctionalInterface
 public interface RunCost {
 
-    /** Never negative. */
+    /** Returns the cost of a call, which is never negative. */
     long of(Object[] arguments, Object result);
 
     RunCost ONE = (_, _) -> 1;

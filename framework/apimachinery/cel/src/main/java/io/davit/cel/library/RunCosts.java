@@ -8,7 +8,7 @@ import io.davit.cel.value.Texts;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The costs of calls as cel-go and Kubernetes' libraries count them.
+ * The runtime costs of calls, matching cel-go and Kubernetes' libraries.
  *
  * @see <a href="https://kubernetes.io/docs/reference/using-api/cel/#resource-constraints">Resource constraints</a>
  */
@@ -26,7 +26,7 @@ final class RunCosts {
         return library != null ? library : ofLanguage(overload);
     }
 
-    /** Libraries that count their calls themselves. */
+    /** Returns the cost function of an overload whose library defines its own. */
     private static @Nullable RunCost ofOverload(String overload) {
         return switch (overload) {
             case "list_sets_contains_list", "list_sets_intersects_list" ->
@@ -57,7 +57,7 @@ final class RunCosts {
 
     private static @Nullable RunCost ofFunction(String function, String overload) {
         return switch (function) {
-            // two of them exhaust what one expression may cost
+            // Two checks nearly exhaust the cost limit of one expression.
             case "check" -> (_, _) -> 350_000;
             case "fieldSelector", "labelSelector" -> (a, _) -> selector(RunCost.size(a[1]));
             case "isSorted", "sum", "max", "min", "indexOf", "lastIndexOf" -> (a, _) -> whole(a[0]);
@@ -96,7 +96,7 @@ final class RunCosts {
         };
     }
 
-    /** The language's own functions. */
+    /** Returns the cost function of a standard CEL overload. */
     private static @Nullable RunCost ofLanguage(String overload) {
         return switch (overload) {
             case "starts_with_string",

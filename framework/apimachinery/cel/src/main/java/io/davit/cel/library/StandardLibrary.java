@@ -202,7 +202,9 @@ final class StandardLibrary {
         };
     }
 
-    /** The name of a zone, or an offset such as {@code -03:30}: any numbers with a colon between them. */
+    /**
+     * Parses a time zone name, or an offset such as {@code -03:30}, which may be any two numbers separated by a colon.
+     */
     private static @Nullable ZoneId zone(String zone) {
         int colon = zone.indexOf(':');
         if (colon < 0) {

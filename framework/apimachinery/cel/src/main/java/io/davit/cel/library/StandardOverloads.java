@@ -83,7 +83,7 @@ final class StandardOverloads {
     private static final Set<String> COMPARISONS = Set.of("_<_", "_<=_", "_>_", "_>=_");
     private static final Set<String> COMPUTATIONS = Set.of("-_", "_-_", "_*_", "_/_");
 
-    /** Those whose values must fit a signature. */
+    /** The functions whose arguments are checked against a signature at run time. */
     private static final Set<String> GUARDED = Set.of(
             "bool",
             "bytes",
@@ -137,7 +137,10 @@ final class StandardOverloads {
         return COMPUTATIONS.contains(function) ? COMPUTED : ORDERS.getOrDefault(function, List.of());
     }
 
-    /** The whole id, or what is after the name of the operation in it. */
+    /**
+     * Returns the position of an overload in cel-go's order, matching either its entire ID or the part after the
+     * operation name.
+     */
     private static int place(String id, List<String> order) {
         int whole = order.indexOf(id);
         if (whole >= 0) {

@@ -40,7 +40,7 @@ public final class TextFormat {
 
     private TextFormat() {}
 
-    /** A string, or a failure. */
+    /** Returns the formatted string, or an error value. */
     static Object format(String format, ListValue arguments) {
         return walk(format, arguments.size(), (kind, precision, argument) -> {
             Object text = clause(kind, precision, arguments.get(argument));
@@ -62,7 +62,7 @@ public final class TextFormat {
     public static @Nullable String check(String format, int arguments, Fitting fitting) {
         int[] used = new int[1];
         if (format.endsWith("%") && !format.endsWith("%%") && format.indexOf('%') == format.length() - 1) {
-            // the end is seen before there is an argument to look for
+            // The end of the format string is detected before a missing argument.
             return "unexpected end of string";
         }
         Object result = walk(format, arguments, (kind, _, argument) -> {
@@ -78,7 +78,7 @@ public final class TextFormat {
                 : null;
     }
 
-    /** Whether values of a type may fit a clause. */
+    /** Returns whether a formatting clause can accept values of the type. */
     public static boolean fits(char kind, CelType type) {
         return type.kind() == CelKind.DYN || kinds(kind).contains(type.kind());
     }

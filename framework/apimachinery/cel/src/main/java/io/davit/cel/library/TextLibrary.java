@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Functions on strings, which count characters by code points.
+ * The CEL functions for strings. Indexes and lengths count code points.
  *
  * @see <a href="https://pkg.go.dev/github.com/google/cel-go/ext#Strings">Strings, version 2</a>
  */
@@ -281,7 +281,7 @@ final class TextLibrary {
         return text.substring(start, end);
     }
 
-    /** White space as Unicode has it, which is what Go trims. */
+    /** Returns whether a character is Unicode whitespace, which Go trims. */
     private static boolean isSpace(char c) {
         return c >= 0x09 && c <= 0x0d || c == 0x85 || Character.isSpaceChar(c);
     }

@@ -9,7 +9,7 @@ import dev.cel.common.types.SimpleType;
 import dev.cel.common.types.StructTypeReference;
 import dev.cel.common.types.TypeParamType;
 
-/** Types that signatures are written with. */
+/** The CEL types used in function signatures. */
 final class Types {
 
     static final CelType BOOL = SimpleType.BOOL;

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * URLs.
+ * The CEL functions for URLs.
  *
  * @see <a href="https://kubernetes.io/docs/reference/using-api/cel/#kubernetes-url-library">Kubernetes URL library</a>
  */

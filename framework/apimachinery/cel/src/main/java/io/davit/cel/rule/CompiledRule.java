@@ -35,7 +35,9 @@ record CompiledRule(
 
     private static final CostEstimate FREE = new CostEstimate(0, 0);
 
-    /** @param self the type of values of {@code schema}, which is as it was written and has the rule */
+    /**
+     * @param self the CEL type of {@code schema}, which is the original JSON schema that declares the rule
+     */
     static CompiledRule compile(Rule rule, Type self, ObjectNode schema) {
         if (rule.isBlank()) {
             return new CompiledRule(rule, null, "", FREE, null, "", FREE, false, "");

@@ -32,7 +32,7 @@ public final class DefinitionRules implements RuleChecker {
     private static final long MAX_TOTAL_COST = 100_000_000;
     private static final int MOST_EXPENSIVE = 4;
 
-    /** Far more than anybody needs; compiling them takes seconds. */
+    /** A generous limit, at which compilation already takes seconds. */
     private static final int MOST_EXPRESSIONS = 10_000;
 
     private static final String X = "x-kubernetes-";
@@ -87,7 +87,7 @@ public final class DefinitionRules implements RuleChecker {
 
     private record Expense(FieldPath path, long cost) {}
 
-    /** Whether so many more expressions may be compiled. */
+    /** Returns whether this many additional expressions stay within the limit. */
     private boolean mayCompile(long more) {
         compiled += more;
         return compiled <= MOST_EXPRESSIONS;

@@ -22,7 +22,7 @@ record Rule(
         String fieldPath,
         @Nullable Boolean optionalOldSelf) {
 
-    /** Rules in the order in which a schema has them. */
+    /** Parses the rules of a schema, in declaration order. */
     static List<Rule> of(JsonNode validations) {
         List<Rule> rules = new ArrayList<>();
         for (JsonNode each : validations) {

@@ -63,7 +63,7 @@ public final class Rules {
         this.values = others == null ? null : read(others, element);
     }
 
-    /** Null when there are none. */
+    /** Returns the rules of a schema, or null if it has none. */
     public static @Nullable Rules of(Schema schema, boolean resourceRoot) {
         return hasAny(schema) ? read(schema, Type.of(schema, resourceRoot)) : null;
     }
@@ -102,7 +102,7 @@ public final class Rules {
         return properties;
     }
 
-    /** How many expressions there are in a schema. */
+    /** Counts the expressions in a schema. */
     static long count(Schema schema) {
         long count = 0;
         for (JsonNode rule : schema.rules()) {
@@ -138,7 +138,7 @@ public final class Rules {
         new Check(budget, errors, warn).value(this, at, value, old, change, null);
     }
 
-    /** One walk over a value. */
+    /** One validation pass over a value. */
     private static final class Check {
 
         private final Budget budget;
@@ -171,7 +171,7 @@ public final class Rules {
                 case ArrayNode list when rules.items != null -> list(rules, rules.items, at, list, old, change, above);
                 case ObjectNode map -> map(rules, at, map, old, change, above);
                 default -> {
-                    // nothing below
+                    // A scalar has no children.
                 }
             }
         }
@@ -213,7 +213,7 @@ public final class Rules {
                 if (below == null || stopped) {
                     continue;
                 }
-                // both objects have been made to show the same version and kind
+                // Both objects were converted to the same version and kind.
                 boolean shownAlike = top && change != null && (name.equals("apiVersion") || name.equals("kind"));
                 value(
                         below,
@@ -317,7 +317,7 @@ public final class Rules {
             }
         }
 
-        /** Objects and lists are not shown. */
+        /** Reports a failed rule. The error omits the value if it is an object or a list. */
         private static void tell(
                 Rule rule, String type, FieldPath path, JsonNode value, String text, FieldErrors found) {
             String shown = type.equals("object") || type.equals("array") ? "" : ": " + Shown.of(value);

@@ -15,7 +15,7 @@ public final class Bytes implements Comparable<Bytes> {
         return content.length;
     }
 
-    /** Must not be changed. */
+    /** Returns the bytes, which callers must not modify. */
     public byte[] content() {
         return content;
     }

@@ -8,7 +8,7 @@ public final class Equality {
 
     private Equality() {}
 
-    /** A boolean, or a failure where values cannot be compared. */
+    /** Returns a boolean, or an error value if the values are not comparable. */
     public static Object equal(Object a, Object b) {
         if (a instanceof Failure) {
             return a;

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.util.Optional;
 
-/** The types that cel-go holds values in, which some of its messages name. */
+/** The Go type names of cel-go's values, which appear in some of its error messages. */
 public final class GoTypes {
 
     private GoTypes() {}

@@ -3,7 +3,7 @@ package io.davit.cel.value;
 /** A lazy concatenation of two lists. */
 final class JoinedList extends ListValue {
 
-    /** Chains deeper than this are copied flat, so no stack can overflow on reading. */
+    /** Deeper chains are flattened, so that reading cannot overflow the stack. */
     private static final int DEEPEST = 50;
 
     private final ListValue first;

@@ -5,6 +5,6 @@ import tools.jackson.databind.JsonNode;
 /** A value that wraps a JSON node. */
 public interface JsonBacked {
 
-    /** Not to be changed. */
+    /** Returns the underlying JSON, which callers must not modify. */
     JsonNode node();
 }

@@ -2,7 +2,7 @@ package io.davit.cel.value;
 
 import tools.jackson.databind.node.ArrayNode;
 
-/** A JSON array as a value. Its type says how its elements are read. */
+/** A CEL list backed by a JSON array. Its type determines how elements are converted. */
 public abstract class JsonList extends ListValue implements JsonBacked {
 
     private final ArrayNode node;

@@ -2,7 +2,7 @@ package io.davit.cel.value;
 
 import tools.jackson.databind.node.ObjectNode;
 
-/** A JSON object as a value. Its type says how its fields are read. */
+/** A CEL map backed by a JSON object. Its type determines how fields are converted. */
 public abstract class JsonMap extends MapValue implements JsonBacked {
 
     private final ObjectNode node;

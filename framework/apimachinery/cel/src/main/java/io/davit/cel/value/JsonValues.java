@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * JSON read as values.
+ * Converts JSON to CEL values.
  *
  * @deprecated use {@link io.davit.cel.JsonValues}
  */

@@ -13,7 +13,7 @@ public abstract class ListValue implements Iterable<Object> {
         return false;
     }
 
-    /** The index is within bounds. */
+    /** Returns the element at an index, which must be within bounds. */
     public abstract Object get(int index);
 
     /** Returns the concatenation, modifying this list in place only if it is not shared. */
@@ -21,7 +21,7 @@ public abstract class ListValue implements Iterable<Object> {
         return new JoinedList(this, other);
     }
 
-    /** Whether it has the same elements as the other: a boolean, or a failure. */
+    /** Compares the elements with another list's, and returns a boolean or an error value. */
     public Object equalTo(ListValue other) {
         int size = size();
         if (size != other.size()) {

@@ -12,7 +12,7 @@ public abstract class MapValue {
         return false;
     }
 
-    /** The value of a key, a failure, or null where there is none. */
+    /** Returns the value of a key, an error value, or null if the key is absent. */
     public abstract @Nullable Object find(Object key);
 
     /**
@@ -32,7 +32,7 @@ public abstract class MapValue {
 
     public abstract Iterable<Object> keys();
 
-    /** Whether it has the same entries as the other: a boolean, or a failure. */
+    /** Compares the entries with another map's, and returns a boolean or an error value. */
     public Object equalTo(MapValue other) {
         if (size() != other.size()) {
             return false;

@@ -14,7 +14,7 @@ public final class Numeric {
         return value instanceof Long || value instanceof Double || value instanceof Unsigned;
     }
 
-    /** Negative, zero or positive; null when a NaN is among them. Both are numbers. */
+    /** Compares two numbers; returns null if either is NaN. */
     public static @Nullable Integer compare(Object a, Object b) {
         if (a instanceof Long left && b instanceof Long right) {
             return Long.compare(left, right);
@@ -63,7 +63,7 @@ public final class Numeric {
         return left < other ? -1 : left > other ? 1 : 0;
     }
 
-    /** The same number as an int, or null. */
+    /** Returns the number as a CEL int, or null if that would lose information. */
     public static @Nullable Long exactInt(Object number) {
         return switch (number) {
             case Long value -> value;
@@ -76,7 +76,7 @@ public final class Numeric {
         };
     }
 
-    /** The same number as a uint, or null. */
+    /** Returns the number as a CEL uint, or null if that would lose information. */
     public static @Nullable Unsigned exactUnsigned(Object number) {
         return switch (number) {
             case Long value -> value >= 0 ? new Unsigned(value) : null;

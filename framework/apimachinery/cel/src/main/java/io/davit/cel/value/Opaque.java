@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 /** A library value, such as a quantity, an IP address or a URL, compared with {@code equals}. */
 public interface Opaque {
 
-    /** As CEL's type is called, such as {@code kubernetes.Quantity}. */
+    /** Returns the CEL type name, such as {@code kubernetes.Quantity}. */
     String typeName();
 
     /** Returns the size for cost calculation, which defaults to 1. */

@@ -10,7 +10,7 @@ public final class Patches {
     /** The type of one operation of a JSON patch. */
     public static final String OPERATION = "JSONPatch";
 
-    /** The type of an apply configuration; {@code Object.spec} is that of what is in its spec. */
+    /** The type of an apply configuration. Nested types have names such as {@code Object.spec}. */
     public static final String OBJECT = "Object";
 
     private static final Set<String> TEXTS = Set.of("op", "path", "from");

@@ -19,7 +19,7 @@ public final class Texts {
 
     private Texts() {}
 
-    /** As cel-go prints a value in the middle of a message. */
+    /** Formats a value as cel-go does within an error message. */
     public static String plain(Object value) {
         return switch (value) {
             case String text -> text;
@@ -30,7 +30,7 @@ public final class Texts {
         };
     }
 
-    /** The shortest decimal that is this number, without an exponent. */
+    /** Returns the shortest exact decimal form of a number, without an exponent. */
     public static String decimal(double number) {
         if (Double.isNaN(number)) {
             return "NaN";
@@ -44,12 +44,15 @@ public final class Texts {
         return new BigDecimal(Double.toString(number)).stripTrailingZeros().toPlainString();
     }
 
-    /** As Go prints a float by default: with an exponent where it is below -4 or at least 21, the shortest digits. */
+    /**
+     * Formats a float in Go's default format: with the fewest digits, and an exponent if that is below -4 or at least
+     * 21.
+     */
     public static String goDouble(double number) {
         return goDouble(number, 21);
     }
 
-    /** As Go's {@code %g} does: with an exponent where it is below -4 or at least 6. */
+    /** Formats a float like Go's {@code %g}: with an exponent if that is below -4 or at least 6. */
     public static String shortDouble(double number) {
         return goDouble(number, 6);
     }
@@ -73,7 +76,7 @@ public final class Texts {
         return RFC3339.format(time);
     }
 
-    /** {@code 1.5s}. */
+    /** Formats a duration in seconds, such as {@code 1.5s}. */
     public static String seconds(Duration duration) {
         return decimal(duration.getSeconds() + duration.getNano() / 1e9) + "s";
     }
@@ -82,7 +85,7 @@ public final class Texts {
         return text.getBytes(StandardCharsets.UTF_8);
     }
 
-    /** How many characters there are, surrogate pairs counted once. */
+    /** Returns the number of code points. */
     public static int length(String text) {
         return text.codePointCount(0, text.length());
     }

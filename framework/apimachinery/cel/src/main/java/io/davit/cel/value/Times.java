@@ -19,7 +19,7 @@ public final class Times {
 
     private Times() {}
 
-    /** An RFC 3339 time with its offset, or null. */
+    /** Parses an RFC 3339 timestamp with its offset; returns null if it is invalid. */
     public static @Nullable OffsetDateTime timestamp(String text) {
         try {
             return Timestamp.parse(text, Form.SECONDS).withOffset();
@@ -28,7 +28,7 @@ public final class Times {
         }
     }
 
-    /** Whether CEL can hold the time: years 1 to 9999. */
+    /** Returns whether the time is in CEL's range, the years 1 to 9999. */
     public static boolean inRange(OffsetDateTime time) {
         return !time.isBefore(EARLIEST) && !time.isAfter(LATEST);
     }
@@ -60,7 +60,7 @@ public final class Times {
         }
     }
 
-    /** A duration in Go's form, such as {@code 1h30m} or {@code -1.5s}, or null. */
+    /** Parses a Go duration such as {@code 1h30m} or {@code -1.5s}; returns null if it is invalid. */
     public static @Nullable Duration duration(String text) {
         try {
             return Durations.parse(text);

@@ -10,7 +10,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Values as JSON. */
+/** Converts CEL values to JSON. */
 public final class ToJson {
 
     private ToJson() {}
@@ -25,7 +25,7 @@ public final class ToJson {
         return switch (value) {
             case String text -> nodes.stringNode(text);
             case Boolean truth -> nodes.booleanNode(truth);
-            // as a parser reads it, so that what is equal compares as equal
+            // Uses the node type that a parser would, so that equal values compare as equal.
             case Long number when number == number.intValue() -> nodes.numberNode(number.intValue());
             case Long number -> nodes.numberNode(number);
             case Unsigned number -> nodes.numberNode(new java.math.BigInteger(number.toString()));

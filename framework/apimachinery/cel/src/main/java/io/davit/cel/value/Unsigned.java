@@ -1,6 +1,6 @@
 package io.davit.cel.value;
 
-/** CEL's {@code uint}: 64 bits without a sign. */
+/** CEL's {@code uint}: an unsigned 64-bit integer. */
 public record Unsigned(long bits) implements Comparable<Unsigned> {
 
     @Override
@@ -8,7 +8,7 @@ public record Unsigned(long bits) implements Comparable<Unsigned> {
         return Long.compareUnsigned(bits, other.bits);
     }
 
-    /** The nearest double. */
+    /** Returns the nearest double. */
     public double toDouble() {
         return bits >= 0 ? (double) bits : ((double) (bits >>> 1 | bits & 1)) * 2.0;
     }

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * One object of a configuration file. A field of the wrong type becomes an error, and reads as if it were absent. The error does not repeat the value,
- * which may be a secret.
+ * A typed view of one object in a configuration file. A field of the wrong type is recorded as an error and reads as
+ * absent. The error does not quote the value, which may be a secret.
  */
 public final class Section {
 
@@ -41,7 +41,7 @@ public final class Section {
         return path;
     }
 
-    /** The path of one of its fields. */
+    /** Returns the path of a field. */
     public FieldPath at(String name) {
         return path.child(name);
     }
@@ -67,19 +67,19 @@ public final class Section {
         }
     }
 
-    /** A string; empty when absent. */
+    /** Reads a string; empty if absent. */
     public String text(String name) {
         String text = textOrNull(name);
         return text == null ? "" : text;
     }
 
-    /** A string, which may be empty; null when absent. */
+    /** Reads a string, which may be empty; null if absent. */
     public @Nullable String textOrNull(String name) {
         JsonNode value = read(name);
         return isAbsent(value) ? null : text(value, at(name));
     }
 
-    /** A string that must not be empty. */
+    /** Reads a string that must not be empty. */
     public String requiredText(String name) {
         JsonNode value = read(name);
         String text = text(name);
@@ -89,13 +89,13 @@ public final class Section {
         return text;
     }
 
-    /** The text of a string or a number, for fields such as {@code cpu: 8}; empty when absent. */
+    /** Reads a string or a number as a string, for fields such as {@code cpu: 8}; empty if absent. */
     public String textOrNumber(String name) {
         JsonNode value = read(name);
         return value.isNumber() ? value.asString() : text(name);
     }
 
-    /** An object whose fields may have any names, each with a string; empty when absent. */
+    /** Reads a map of strings; empty if absent. */
     public Map<String, String> textsByName(String name) {
         Section all = section(name);
         Map<String, String> texts = new TreeMap<>();
@@ -103,7 +103,7 @@ public final class Section {
         return texts;
     }
 
-    /** The names of all its fields, for an object whose fields may have any names. */
+    /** Returns the names of all fields, for an object that is used as a map. */
     public Set<String> names() {
         return new TreeSet<>(node.propertyNames());
     }
@@ -117,13 +117,13 @@ public final class Section {
         return texts;
     }
 
-    /** The value whose {@code toString} is the field's text; null, and an error, when there is none. */
+    /** Reads the value whose {@code toString} equals the field. Records an error and returns null if none does. */
     public <T> @Nullable T requiredChoice(String name, T[] values) {
         String text = requiredText(name);
         return text.isEmpty() ? null : choice(text, at(name), values);
     }
 
-    /** The values whose {@code toString} the list names. */
+    /** Reads a list of values, each identified by its {@code toString}. */
     public <T> List<T> choices(String name, T[] values) {
         List<String> texts = texts(name);
         List<T> choices = new ArrayList<>();
@@ -147,7 +147,7 @@ public final class Section {
         return null;
     }
 
-    /** True or false; false when absent. */
+    /** Reads a boolean; false if absent. */
     public boolean flag(String name) {
         return flag(name, false);
     }
@@ -169,12 +169,12 @@ public final class Section {
         return value.isIntegralNumber() ? value.asLong(whenAbsent) : whenAbsent;
     }
 
-    /** An object; an empty one when absent. */
+    /** Reads a nested object; empty if absent. */
     public Section section(String name) {
         return new Section(read(name), at(name), errors);
     }
 
-    /** A list of objects; empty when absent. */
+    /** Reads a list of objects; empty if absent. */
     public List<Section> sections(String name) {
         List<Section> sections = new ArrayList<>();
         JsonNode list = list(name);
@@ -184,7 +184,7 @@ public final class Section {
         return sections;
     }
 
-    /** Reports every field that no method was called for. Call this last. */
+    /** Reports every field that was not read as unknown. Call this last. */
     public void end() {
         for (String name : node.propertyNames()) {
             if (!known.contains(name)) {

@@ -61,7 +61,7 @@ public final class ApiException extends RuntimeException {
         return continueToken;
     }
 
-    /** The text of {@code status.message}. */
+    /** Returns the {@code message} of the Status. */
     public String message() {
         String message = getMessage();
         return message == null ? "" : message;
@@ -109,7 +109,7 @@ public final class ApiException extends RuntimeException {
                 Details.of(name, group, kind).withCauses(causes));
     }
 
-    /** Field errors that upstream reports as an internal error instead of an invalid object. */
+    /** Creates the error for field errors that kube-apiserver reports as an internal error instead of as Invalid. */
     public static ApiException unexplained(List<Cause> causes) {
         return new ApiException(Reason.UNKNOWN, joined(causes));
     }
@@ -126,7 +126,10 @@ public final class ApiException extends RuntimeException {
         return new ApiException(Reason.EXPIRED, message);
     }
 
-    /** An expired page of a list, with a token for the rest of the list as it is now. */
+    /**
+     * Creates the error for an expired continue token, with a new token that continues the list at the current
+     * revision.
+     */
     public static ApiException expired(String message, String continueToken) {
         return new ApiException(Reason.EXPIRED, Reason.EXPIRED.code(), message, Details.NONE, continueToken);
     }
@@ -138,7 +141,7 @@ public final class ApiException extends RuntimeException {
                 Details.NONE.withCauses(List.of(new Cause("", message, ""))));
     }
 
-    /** Joins messages like upstream: a single one plainly, several in brackets, duplicates once. */
+    /** Joins messages as Kubernetes does: without duplicates, and in brackets if there are several. */
     private static String joined(List<Cause> causes) {
         Set<String> texts = new LinkedHashSet<>();
         for (Cause cause : causes) {

@@ -2,7 +2,7 @@ package io.davit.model.error;
 
 import java.util.List;
 
-/** {@code status.details}: what the failure is about. Empty strings and 0 stand for absent. */
+/** The {@code details} of a Status. Empty strings and 0 mean absent. */
 public record Details(String name, String group, String kind, String uid, List<Cause> causes, int retryAfterSeconds) {
 
     public static final Details NONE = new Details("", "", "", "", List.of(), 0);

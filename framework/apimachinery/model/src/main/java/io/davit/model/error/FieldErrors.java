@@ -22,7 +22,7 @@ public final class FieldErrors {
         add("FieldValueInvalid", "Invalid value: " + shown(value), detail, field);
     }
 
-    /** For values that are too large or too secret for a message. */
+    /** Adds an Invalid error without the value, for values that are large or secret. */
     public void invalid(FieldPath field, String detail) {
         add("FieldValueInvalid", "Invalid value", detail, field);
     }
@@ -31,7 +31,10 @@ public final class FieldErrors {
         add("FieldValueTypeInvalid", "Invalid value: " + shown(value), detail, field);
     }
 
-    /** Lists the supported values in the given order. A plain string is quoted as JSON, as upstream does for enumerations. */
+    /**
+     * Adds a NotSupported error that lists the supported values in the given order. A string value is quoted as JSON,
+     * as Kubernetes does for enums.
+     */
     public void notSupported(FieldPath field, @Nullable Object value, Collection<String> supported) {
         List<String> quoted = supported.stream().map(Quoted::of).toList();
         String detail = quoted.isEmpty() ? "" : "supported values: " + String.join(", ", quoted);
@@ -55,7 +58,7 @@ public final class FieldErrors {
         add("FieldValueForbidden", "Forbidden", detail, field);
     }
 
-    /** {@code max} in bytes. */
+    /** Adds a TooLong error. {@code max} is in bytes. */
     public void tooLong(FieldPath field, int max) {
         add("FieldValueTooLong", "Too long", "may not be more than " + max + (max == 1 ? " byte" : " bytes"), field);
     }
@@ -94,7 +97,9 @@ public final class FieldErrors {
         return List.copyOf(causes);
     }
 
-    /** All errors in one line, for a log or a terminal: {@code rules[0].level: Required value; kind: …}. */
+    /**
+     * Formats all errors on one line for a log or terminal, such as {@code rules[0].level: Required value; kind: …}.
+     */
     public String inOneLine() {
         return causes.stream()
                 .map(each -> each.field() + ": " + each.message().strip().replaceAll("\\s*\\n\\s*", " "))

@@ -15,12 +15,12 @@ public final class FieldPath {
         this.step = step;
     }
 
-    /** The object itself; printed as {@code <nil>} where a message needs a path. */
+    /** Returns the path of the object itself, which messages print as {@code <nil>}. */
     public static FieldPath root() {
         return ROOT;
     }
 
-    /** A path of names: {@code FieldPath.of("spec", "template")}. */
+    /** Creates a path from field names, as in {@code FieldPath.of("spec", "template")}. */
     public static FieldPath of(String... names) {
         FieldPath path = ROOT;
         for (String name : names) {
@@ -33,7 +33,7 @@ public final class FieldPath {
         return new FieldPath(this, parent == null ? name : "." + name);
     }
 
-    /** A field below this one, several names at once. */
+    /** Returns the path of a nested field. */
     public FieldPath child(String name, String... more) {
         FieldPath path = child(name);
         for (String next : more) {
@@ -46,7 +46,7 @@ public final class FieldPath {
         return new FieldPath(this, "[" + index + "]");
     }
 
-    /** An entry of a map, or of a list by its key. */
+    /** Returns the path of a map entry, or of a list element identified by its key. */
     public FieldPath key(String key) {
         return new FieldPath(this, "[" + key + "]");
     }

@@ -40,7 +40,7 @@ public enum Reason {
         return word;
     }
 
-    /** The usual HTTP code. */
+    /** Returns the default HTTP status code. */
     public int code() {
         return code;
     }

@@ -22,7 +22,7 @@ public final class Json {
     /** The maximum nesting depth. Deeper documents are rejected before they can overflow the stack. */
     public static final int MAX_DEPTH = 1000;
 
-    /** A name may be as long as a request. */
+    /** A field name may be as long as an entire request. */
     private static final int MAX_NAME = 4 * 1024 * 1024;
 
     private static final String TOO_DEEP =
@@ -85,7 +85,10 @@ public final class Json {
         throw ApiException.badRequest("expected a JSON object");
     }
 
-    /** Compact UTF-8 bytes, without a newline, and with {@code <}, {@code >} and {@code &} escaped, as in Kubernetes. */
+    /**
+     * Serializes to compact UTF-8 without a trailing newline, escaping {@code <}, {@code >} and {@code &} as Kubernetes
+     * does.
+     */
     public static byte[] bytes(JsonNode node) {
         return MarkupEscapes.in(MAPPER.writeValueAsBytes(node));
     }
@@ -94,12 +97,12 @@ public final class Json {
         return MAPPER.writeValueAsString(node);
     }
 
-    /** The text as a JSON string, as Go's {@code %q} shows printable text in messages. */
+    /** Quotes a string as JSON, which for printable text matches Go's {@code %q}. */
     public static String quote(String text) {
         return MAPPER.writeValueAsString(text);
     }
 
-    /** The value with the members of its maps in the order of their names, as Go writes maps. */
+    /** Returns the value with all object keys sorted, as Go serializes maps. */
     public static JsonNode sorted(JsonNode value) {
         if (value instanceof ObjectNode map) {
             TreeMap<String, JsonNode> members = new TreeMap<>();
@@ -116,7 +119,10 @@ public final class Json {
         return value;
     }
 
-    /** Whether two values have the same JSON text, apart from the order of members. 1 differs from 1.0, and an absent member from null. */
+    /**
+     * Returns whether two values have the same JSON, ignoring key order. 1 differs from 1.0, and an absent field from
+     * null.
+     */
     public static boolean same(JsonNode a, JsonNode b) {
         if (a == b) {
             return true;

@@ -21,7 +21,7 @@ final class JsonSyntax {
         this.text = text;
     }
 
-    /** The first syntax error of {@code text}; {@code otherwise} when the syntax is correct. */
+    /** Returns the first syntax error in {@code text}, or {@code otherwise} if there is none. */
     static String problem(byte[] text, String otherwise) {
         try {
             new JsonSyntax(text).document();
@@ -213,7 +213,7 @@ final class JsonSyntax {
         return new Found("invalid character " + quoted(c) + " " + where);
     }
 
-    /** One byte as Go shows a rune. */
+    /** Quotes one byte as Go quotes a rune. */
     private static String quoted(int c) {
         return switch (c) {
             case '\'' -> "'\\''";

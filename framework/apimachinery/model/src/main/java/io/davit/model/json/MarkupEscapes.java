@@ -19,7 +19,7 @@ final class MarkupEscapes {
 
     private MarkupEscapes() {}
 
-    /** JSON in UTF-8 with the escapes; the same array where none is needed. */
+    /** Escapes UTF-8 JSON. Returns the same array if nothing needs escaping. */
     static byte[] in(byte[] json) {
         for (int i = 0; i < json.length; i++) {
             if (isMarkup(json[i]) || isSeparator(json, i)) {
@@ -56,7 +56,7 @@ final class MarkupEscapes {
         return b == '<' || b == '>' || b == '&';
     }
 
-    /** Whether a line or paragraph separator begins here, U+2028 or U+2029. */
+    /** Returns whether a line or paragraph separator, U+2028 or U+2029, starts at this offset. */
     private static boolean isSeparator(byte[] json, int at) {
         return json[at] == (byte) 0xE2
                 && at + 2 < json.length

@@ -28,7 +28,7 @@ public final class Unicode {
 
     private Unicode() {}
 
-    /** The text with a replacement for each surrogate without its other half. */
+    /** Replaces each unpaired surrogate with U+FFFD. */
     public static String text(String text) {
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
@@ -124,7 +124,7 @@ public final class Unicode {
         return unit >= Character.MIN_LOW_SURROGATE && unit <= Character.MAX_LOW_SURROGATE;
     }
 
-    /** The character whose escape, a backslash, {@code u} and four hexadecimal digits, stands at a place; -1 for anything else. */
+    /** Returns the code unit of the Unicode escape at an offset, or -1 if there is none. */
     private static int unit(byte[] json, int at) {
         if (at + ESCAPE > json.length || json[at] != '\\' || json[at + 1] != 'u') {
             return -1;
@@ -140,7 +140,7 @@ public final class Unicode {
         return unit;
     }
 
-    /** The length of a sequence of UTF-8 that begins with a byte beyond ASCII; 0 when there is none. */
+    /** Returns the length of a multi-byte UTF-8 sequence, or 0 if it is invalid. */
     private static int encoded(byte[] json, int at, int first) {
         int width = first < 0xC2 ? 0 : first < 0xE0 ? 2 : first < 0xF0 ? 3 : first < 0xF5 ? 4 : 0;
         if (at + width > json.length) {

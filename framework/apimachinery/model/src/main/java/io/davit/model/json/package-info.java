@@ -1,4 +1,4 @@
-/** JSON text to an object tree and back. */
+/** Parses and serializes JSON trees. */
 @NullMarked
 package io.davit.model.json;
 

@@ -44,7 +44,7 @@ public final class Meta {
         return text("generateName");
     }
 
-    /** Empty for a cluster-scoped object. */
+    /** Returns the namespace; empty for a cluster-scoped object. */
     public String namespace() {
         return text("namespace");
     }
@@ -69,7 +69,7 @@ public final class Meta {
         return !deletionTimestamp().isEmpty();
     }
 
-    /** 0 when absent. */
+    /** Returns the generation; 0 if absent. */
     public long generation() {
         return object.path("metadata").path("generation").asLong(0);
     }

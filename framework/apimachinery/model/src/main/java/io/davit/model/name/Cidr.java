@@ -4,16 +4,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A block of IP addresses in CIDR notation.
+ * A range of IP addresses in CIDR notation.
  *
- * @param address as written, perhaps with bits after the prefix
- * @param length bits of the prefix
+ * @param address the address as written, which may have host bits set
+ * @param length the prefix length in bits
  */
 public record Cidr(Ip address, int length) {
 
     public static final String INVALID = "must be a valid CIDR value, (e.g. 10.9.8.0/24 or 2001:db8::/64)";
 
-    /** Bits before an IPv4 address that is written as IPv6. */
+    /** The prefix length of IPv4-mapped IPv6 addresses. */
     private static final int MAPPED = 96;
 
     /** Parses a CIDR leniently, as {@link Ip#lenient} does. Returns null if it is invalid. */
@@ -45,14 +45,14 @@ public record Cidr(Ip address, int length) {
         int length = Integer.parseInt(digits);
         boolean mapped = ip.isV4() && written.indexOf(':') >= 0;
         if (mapped && length < MAPPED) {
-            // the prefix ends before the IPv4 address in it begins: what is left is a block of IPv6
+            // The prefix ends before the embedded IPv4 address, so this is an IPv6 range.
             return new Cidr(ip.mapped(), length);
         }
         length -= mapped ? MAPPED : 0;
         return length > ip.bytes().length * 8 ? null : new Cidr(ip, length);
     }
 
-    /** The first address: all bits after the prefix are 0. */
+    /** Returns the network address, with all host bits cleared. */
     public Ip network() {
         byte[] bytes = address.bytes();
         for (int i = 0; i < bytes.length; i++) {
@@ -62,7 +62,7 @@ public record Cidr(Ip address, int length) {
         return new Ip(bytes);
     }
 
-    /** Whether no bit is set after the prefix. */
+    /** Returns whether all host bits are zero. */
     public boolean isNetwork() {
         return network().equals(address);
     }
@@ -75,7 +75,7 @@ public record Cidr(Ip address, int length) {
         return address.isV4();
     }
 
-    /** The canonical text of the block, starting at its first address. */
+    /** Returns the canonical form, with the network address. */
     @Override
     public String toString() {
         return network() + "/" + length;

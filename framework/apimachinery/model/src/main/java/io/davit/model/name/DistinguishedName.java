@@ -15,7 +15,8 @@ public final class DistinguishedName {
     private DistinguishedName() {}
 
     /**
-     * All values of one type, such as {@code O}, in the order of the certificate. Several may share one part of the name: {@code O=a+O=b}.
+     * Returns all values of an attribute such as {@code O}, in certificate order, including those of multi-valued RDNs
+     * such as {@code O=a+O=b}.
      */
     public static List<String> values(X500Principal name, String type) {
         List<String> values = new ArrayList<>();

@@ -6,7 +6,7 @@ import java.util.random.RandomGenerator;
 /** Generates names with a five-character random suffix, for {@code generateName}. */
 public final class GeneratedName {
 
-    /** Letters and digits that form no words. */
+    /** Has no vowels, so that suffixes cannot spell words. */
     private static final String ALPHABET = "bcdfghjklmnpqrstvwxz2456789";
 
     private static final int SUFFIX = 5;
@@ -15,12 +15,12 @@ public final class GeneratedName {
 
     private GeneratedName() {}
 
-    /** The prefix, cut where the name would become too long for a label, and the random part. */
+    /** Appends a random suffix, truncating the prefix so that the name fits into a label value. */
     public static String from(String prefix) {
         return from(prefix, RANDOM);
     }
 
-    /** The same with a random part that the caller can repeat. */
+    /** Like {@link #from(String)}, with the caller's random generator. */
     public static String from(String prefix, RandomGenerator random) {
         StringBuilder name = new StringBuilder(prefix.length() > PREFIX_MAX ? prefix.substring(0, PREFIX_MAX) : prefix);
         for (int i = 0; i < SUFFIX; i++) {

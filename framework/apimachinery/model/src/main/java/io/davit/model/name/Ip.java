@@ -6,9 +6,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An IP address, as the API reads and writes it. IPv4 addresses written as IPv6 ({@code ::ffff:10.0.0.1}) count as IPv4.
+ * An IP address, parsed and formatted as in Kubernetes. IPv4-mapped IPv6 addresses such as {@code ::ffff:10.0.0.1}
+ * count as IPv4.
  *
- * @param bytes 4 or 16
+ * @param bytes 4 or 16 bytes
  */
 public record Ip(byte[] bytes) {
 
@@ -39,12 +40,12 @@ public record Ip(byte[] bytes) {
         return IpText.read(text, false);
     }
 
-    /** The errors of a text that {@link #lenient} cannot parse; empty when it can. */
+    /** Returns the errors for a string that {@link #lenient} cannot parse; otherwise an empty list. */
     public static List<String> check(String text) {
         return lenient(text) == null ? List.of(INVALID) : List.of();
     }
 
-    /** An IPv4 address as 16 bytes. */
+    /** Returns the IPv4-mapped IPv6 form. */
     Ip mapped() {
         byte[] all = new byte[16];
         all[10] = -1;
@@ -90,12 +91,12 @@ public record Ip(byte[] bytes) {
         return isV4() ? (bytes[0] & 0xf0) == 0xe0 : (bytes[0] & 0xff) == 0xff;
     }
 
-    /** The address as a number. */
+    /** Returns the address as a number. */
     public BigInteger number() {
         return new BigInteger(1, bytes);
     }
 
-    /** The canonical text (RFC 5952). */
+    /** Returns the canonical form (RFC 5952). */
     @Override
     public String toString() {
         return IpText.write(bytes);

@@ -30,7 +30,7 @@ public final class Labels {
 
     private Labels() {}
 
-    /** A name with an optional DNS subdomain before a slash. */
+    /** Validates a label key: a name with an optional DNS subdomain prefix and slash. */
     public static List<String> key(String value) {
         int slash = value.indexOf('/');
         if (slash != value.lastIndexOf('/')) {

@@ -71,7 +71,7 @@ public final class Names {
 
     private Names() {}
 
-    /** A lowercase RFC 1123 label. */
+    /** Validates a lowercase RFC 1123 label. */
     public static List<String> dns1123Label(String value) {
         List<String> wrong = tooLong(value, LABEL_MAX);
         if (!DNS_1123_LABEL.matches(value)) {
@@ -81,7 +81,7 @@ public final class Names {
         return wrong;
     }
 
-    /** Lowercase RFC 1123 labels, joined by dots. */
+    /** Validates a lowercase RFC 1123 subdomain. */
     public static List<String> dns1123Subdomain(String value) {
         return check(value, SUBDOMAIN_MAX, DNS_1123_SUBDOMAIN);
     }
@@ -98,12 +98,12 @@ public final class Names {
         return wrong;
     }
 
-    /** As {@link #dns1123Subdomain}, and underscores within labels. */
+    /** Like {@link #dns1123Subdomain}, but allows underscores in labels. */
     public static List<String> dns1123SubdomainWithUnderscore(String value) {
         return check(value, SUBDOMAIN_MAX, DNS_1123_SUBDOMAIN_WITH_UNDERSCORE);
     }
 
-    /** {@code *.} and a subdomain. */
+    /** Validates a subdomain that is prefixed with {@code *.}. */
     public static List<String> wildcardSubdomain(String value) {
         List<String> wrong = tooLong(value, SUBDOMAIN_MAX);
         if (!value.startsWith("*.") || !DNS_1123_SUBDOMAIN.matches(value.substring(2))) {
@@ -112,7 +112,7 @@ public final class Names {
         return wrong;
     }
 
-    /** A label that begins with a letter, as names of Services did before 1.36 and names of prefixes do. */
+    /** Validates an RFC 1035 label, which must start with a letter, as Service names did before 1.36. */
     public static List<String> dns1035Label(String value) {
         return check(value, LABEL_MAX, DNS_1035_LABEL);
     }
@@ -121,14 +121,17 @@ public final class Names {
         return check(value, Integer.MAX_VALUE, C_IDENTIFIER);
     }
 
-    /** The strict rule for names of environment variables; see {@link #relaxedEnvVarName} for the one in use. */
+    /**
+     * Validates an environment variable name with the legacy strict rule. {@link #relaxedEnvVarName} is the current
+     * rule.
+     */
     public static List<String> envVarName(String value) {
         List<String> wrong = check(value, Integer.MAX_VALUE, ENV_VAR_NAME);
         wrong.addAll(dotNames(value));
         return wrong;
     }
 
-    /** Printable ASCII without {@code =}. */
+    /** Validates an environment variable name: printable ASCII without {@code =}. */
     public static List<String> relaxedEnvVarName(String value) {
         List<String> wrong = new ArrayList<>();
         if (value.isEmpty()) {
@@ -142,7 +145,7 @@ public final class Names {
         return wrong;
     }
 
-    /** A key of a ConfigMap or a Secret. */
+    /** Validates a key of a ConfigMap or Secret. */
     public static List<String> configMapKey(String value) {
         List<String> wrong = check(value, SUBDOMAIN_MAX, CONFIG_KEY);
         wrong.addAll(dotNames(value));
@@ -153,12 +156,12 @@ public final class Names {
         return check(value, Integer.MAX_VALUE, HTTP_HEADER_NAME);
     }
 
-    /** {@code 93%}. */
+    /** Validates a percentage such as {@code 93%}. */
     public static List<String> percent(String value) {
         return check(value, Integer.MAX_VALUE, PERCENT);
     }
 
-    /** The name of a container's port (RFC 6335). */
+    /** Validates the name of a container port (RFC 6335). */
     public static List<String> portName(String value) {
         List<String> wrong = new ArrayList<>();
         if (value.length() > PORT_NAME_MAX) {
@@ -179,14 +182,14 @@ public final class Names {
         return wrong;
     }
 
-    /** A segment of a URL path, such as the name of a role. */
+    /** Validates a name that must be a URL path segment, such as that of a Role. */
     public static List<String> pathSegment(String value) {
         return value.equals(".") || value.equals("..")
                 ? List.of("may not be '" + value + "'")
                 : pathSegmentPrefix(value);
     }
 
-    /** The beginning of a path segment, as {@code generateName} is: it need not be complete. */
+    /** Validates the prefix of a path segment, as given in {@code generateName}. */
     public static List<String> pathSegmentPrefix(String value) {
         List<String> wrong = new ArrayList<>();
         for (String no : List.of("/", "%")) {
@@ -197,12 +200,12 @@ public final class Names {
         return wrong;
     }
 
-    /** A port number. */
+    /** Validates a port number. */
     public static List<String> portNumber(long value) {
         return value >= 1 && value <= 65535 ? List.of() : List.of("must be between 1 and 65535, inclusive");
     }
 
-    /** The message for names says characters but counts bytes; the one for labels says bytes. See {@link Labels}. */
+    /** Checks the length in bytes, although the message says characters. The message in {@link Labels} says bytes. */
     private static List<String> check(String value, int max, Pattern pattern) {
         List<String> wrong = tooLong(value, max);
         if (!pattern.matches(value)) {

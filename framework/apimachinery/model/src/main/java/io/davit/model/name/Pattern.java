@@ -1,13 +1,15 @@
 package io.davit.model.name;
 
-/** A regular expression with the message for texts that do not match. */
+/** A regular expression, with the error message for strings that do not match it. */
 record Pattern(java.util.regex.Pattern regex, boolean dotted, String message) {
 
     static Pattern of(String what, String regex, String... examples) {
         return new Pattern(java.util.regex.Pattern.compile(regex), false, text(what, regex, examples));
     }
 
-    /** Parts that match {@code part}, joined by dots. A long text is no more work for the stack than a short one. */
+    /**
+     * Creates a pattern for dot-separated segments that each match {@code part}. Matching uses constant stack depth.
+     */
     static Pattern ofDotted(String what, String part, String... examples) {
         String regex = part + "(\\." + part + ")*";
         return new Pattern(java.util.regex.Pattern.compile(part), true, text(what, regex, examples));

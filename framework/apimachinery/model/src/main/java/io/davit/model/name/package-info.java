@@ -1,4 +1,4 @@
-/** The rules for names, labels and annotations, with upstream's messages. */
+/** Validates names, labels and annotations, with Kubernetes' messages. */
 @NullMarked
 package io.davit.model.name;
 

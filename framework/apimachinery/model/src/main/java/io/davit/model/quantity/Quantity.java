@@ -84,7 +84,7 @@ public final class Quantity implements Comparable<Quantity> {
         return new Quantity(BigDecimal.valueOf(amount), Format.DECIMAL, null);
     }
 
-    /** In binary notation, such as {@code 200Mi}. */
+    /** Creates a quantity in binary notation, such as {@code 200Mi}. */
     public static Quantity ofBytes(long bytes) {
         return new Quantity(BigDecimal.valueOf(bytes), Format.BINARY, null);
     }
@@ -136,12 +136,12 @@ public final class Quantity implements Comparable<Quantity> {
                 && digits.charAt(0) != '0';
     }
 
-    /** The exact number. */
+    /** Returns the exact value. */
     public BigDecimal amount() {
         return amount;
     }
 
-    /** -1, 0 or 1. */
+    /** Returns -1, 0 or 1. */
     public int signum() {
         return amount.signum();
     }
@@ -150,7 +150,7 @@ public final class Quantity implements Comparable<Quantity> {
         return amount.signum() == 0;
     }
 
-    /** Whether there is no fraction. */
+    /** Returns whether the value is an integer. */
     public boolean isWhole() {
         return amount.signum() == 0 || amount.stripTrailingZeros().scale() <= 0;
     }
@@ -167,17 +167,17 @@ public final class Quantity implements Comparable<Quantity> {
         return fits(whole) ? OptionalLong.of(whole.longValueExact()) : OptionalLong.empty();
     }
 
-    /** The number rounded up (away from zero), within the range of a long. */
+    /** Returns the value rounded away from zero, and clamped to the range of a long. */
     public long value() {
         return clamp(amount);
     }
 
-    /** Thousandths, rounded up, within the range of a long. */
+    /** Returns the value in milli-units, rounded up and clamped to the range of a long. */
     public long milliValue() {
         return clamp(amount.scaleByPowerOfTen(3));
     }
 
-    /** The sum, in the notation of this quantity, or of the other one when this is zero. */
+    /** Returns the sum in this quantity's notation, or in the other's if this one is zero. */
     public Quantity plus(Quantity other) {
         Format kept = isZero() ? other.format : format;
         if (!small || !other.small) {
@@ -208,7 +208,7 @@ public final class Quantity implements Comparable<Quantity> {
         return compareTo(other) >= 0 ? this : other;
     }
 
-    /** Rounded up to thousandths, the finest unit of resource lists. */
+    /** Rounds up to milli-units, the precision of resource lists. */
     public Quantity roundedUpToMilli() {
         return amount.scale() <= 3 ? this : new Quantity(amount.setScale(3, RoundingMode.UP), format, null);
     }
@@ -228,7 +228,7 @@ public final class Quantity implements Comparable<Quantity> {
         return Objects.hashCode(amount.stripTrailingZeros());
     }
 
-    /** The text of the API: canonical, or as written where {@link #parse} takes that for canonical. */
+    /** Returns the canonical form, or the original string if {@link #parse} considered it canonical. */
     @Override
     public String toString() {
         String known = text;

@@ -1,9 +1,9 @@
 package io.davit.model.quantity;
 
 /**
- * The parts of a quantity's text: sign, digits before and after the point, suffix.
+ * The parts of a quantity string: the sign, the integer and fractional digits, and the suffix.
  *
- * @param whole digits before the point without leading noughts, {@code 0} when nothing is left
+ * @param whole the integer digits without leading zeros, or {@code 0} if there are none
  */
 record QuantityText(boolean negative, String whole, String fraction, String suffix) {
 

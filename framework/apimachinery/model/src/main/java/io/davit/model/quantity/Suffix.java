@@ -3,7 +3,7 @@ package io.davit.model.quantity;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What follows the number of a quantity: a power of 10 or 2, and the way it was written. */
+/** The suffix of a quantity: a power of 10 or 2, and its notation. */
 record Suffix(Format format, int exponent) {
 
     private static final Map<String, Integer> DECIMAL =
@@ -16,7 +16,7 @@ record Suffix(Format format, int exponent) {
     /** The greatest exponent that {@link #decimal} can write. */
     static final int MOST_DECIMAL = 18;
 
-    /** Null when there is no such suffix. */
+    /** Parses a suffix; returns null if it is unknown. */
     static @Nullable Suffix of(String text) {
         Integer decimal = DECIMAL.get(text);
         if (decimal != null) {

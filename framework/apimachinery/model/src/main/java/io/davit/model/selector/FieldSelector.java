@@ -20,7 +20,7 @@ public final class FieldSelector {
             return actual.equals(value) == equal;
         }
 
-        /** A lone {@code =} or {@code !=}, which upstream ignores. */
+        /** Returns whether this is a bare {@code =} or {@code !=}, which Kubernetes ignores. */
         private boolean isEmpty() {
             return field.isEmpty() && value.isEmpty();
         }
@@ -49,12 +49,12 @@ public final class FieldSelector {
     }
 
     /**
-     * Reads the grammar of the query parameter. Backslashes escape commas, equal signs and themselves.
+     * Parses the {@code fieldSelector} parameter. Backslashes escape commas, equals signs and backslashes.
      *
-     * @throws ApiException 400, saying what cannot be understood
+     * @throws ApiException 400 if the syntax is invalid
      */
     public static FieldSelector parse(String text) {
-        // Sorted, as upstream reads them: it decides which of two mistakes is named.
+        // Sorted as in Kubernetes, which determines which of two errors is reported.
         List<String> parts = new ArrayList<>(parts(text));
         parts.sort(null);
         List<Term> terms = new ArrayList<>();
@@ -87,7 +87,7 @@ public final class FieldSelector {
         return terms;
     }
 
-    /** The canonical text. */
+    /** Returns the canonical form. */
     @Override
     public String toString() {
         return String.join(",", terms.stream().map(Term::toString).toList());

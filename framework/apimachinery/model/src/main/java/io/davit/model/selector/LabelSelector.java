@@ -11,9 +11,11 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Conditions on labels that must all hold. Immutable; matching costs a map look-up per condition.
+ * An immutable label selector: a set of requirements that must all match. Matching takes one map lookup per
+ * requirement.
  *
- * @see <a href="https://kubernetes.io/docs/concepts/overview/working-with-objects/labels/#label-selectors">Label selectors</a>
+ * @see <a href="https://kubernetes.io/docs/concepts/overview/working-with-objects/labels/#label-selectors">Label
+ *     selectors</a>
  */
 public final class LabelSelector {
 
@@ -33,7 +35,7 @@ public final class LabelSelector {
         return EVERYTHING;
     }
 
-    /** Matches no object, as an absent selector of an object does. */
+    /** Matches no objects, like an absent selector in a spec. */
     public static LabelSelector nothing() {
         return NOTHING;
     }
@@ -42,7 +44,7 @@ public final class LabelSelector {
         return requirements.isEmpty() ? EVERYTHING : sorted(requirements);
     }
 
-    /** All of these labels with these values: the selector of a ReplicationController or a Service. */
+    /** Creates an equality-based selector, as used by Services and ReplicationControllers. */
     public static LabelSelector ofLabels(Map<String, String> labels) {
         List<Requirement> all = new ArrayList<>();
         labels.forEach((key, value) -> all.add(new Requirement(key, Operator.EQUALS, List.of(value))));
@@ -50,9 +52,9 @@ public final class LabelSelector {
     }
 
     /**
-     * Reads the grammar of the query parameter: {@code a=b,c!=d,e in (x,y),!f,g>1}.
+     * Parses the {@code labelSelector} parameter, such as {@code a=b,c!=d,e in (x,y),!f,g>1}.
      *
-     * @throws ApiException 400, saying what was found and what was expected
+     * @throws ApiException 400 if the syntax is invalid
      */
     public static LabelSelector parse(String text) {
         return of(new LabelSelectorParser(text).parse());
@@ -102,21 +104,21 @@ public final class LabelSelector {
         return !matchesAnything;
     }
 
-    /** Sorted by key. */
+    /** Returns the requirements, sorted by key. */
     public List<Requirement> requirements() {
         return requirements;
     }
 
-    /** The canonical text: conditions sorted by key, values sorted. */
+    /** Returns the canonical form, with requirements sorted by key and their values sorted. */
     @Override
     public String toString() {
         return String.join(",", requirements.stream().map(Requirement::toString).toList());
     }
 
     /**
-     * A checked condition.
+     * Creates a validated requirement.
      *
-     * @throws ApiException 400 with everything that is wrong
+     * @throws ApiException 400 with all validation errors
      */
     static Requirement requirement(String key, Operator operator, List<String> values) {
         FieldErrors errors = new FieldErrors();

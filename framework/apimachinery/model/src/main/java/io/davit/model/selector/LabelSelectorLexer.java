@@ -3,7 +3,7 @@ package io.davit.model.selector;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Cuts the text of a label selector into symbols and words. */
+/** Splits a label selector into tokens. */
 final class LabelSelectorLexer {
 
     private static final String SYMBOLS = "=!(),><";
@@ -33,7 +33,7 @@ final class LabelSelectorLexer {
         this.text = text;
     }
 
-    /** Ends with one {@link Kind#END}. */
+    /** Returns the tokens, ending with {@link Kind#END}. */
     static List<Token> tokens(String text) {
         LabelSelectorLexer lexer = new LabelSelectorLexer(text);
         List<Token> all = new ArrayList<>();

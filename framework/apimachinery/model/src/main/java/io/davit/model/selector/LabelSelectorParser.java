@@ -93,7 +93,7 @@ final class LabelSelectorParser {
         };
     }
 
-    /** A missing value is the empty one. */
+    /** Reads a value. A missing value is the empty string. */
     private String value() {
         if (peek() == Kind.END || peek() == Kind.COMMA) {
             return "";
@@ -159,7 +159,10 @@ final class LabelSelectorParser {
         return peek() == Kind.WORD || peek() == Kind.NOT;
     }
 
-    /** The kind of the next token where a word is expected: there, {@code in} and {@code notin} are words too. */
+    /**
+     * Returns the kind of the next token where an identifier is expected, so that {@code in} and {@code notin} count as
+     * identifiers.
+     */
     private Kind peek() {
         Kind kind = tokens.get(at).kind();
         return kind == Kind.IN || kind == Kind.NOT_IN ? Kind.WORD : kind;

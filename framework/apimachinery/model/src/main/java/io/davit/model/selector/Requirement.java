@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** One condition of a label selector. */
+/** One requirement of a label selector. */
 public record Requirement(String key, Operator operator, List<String> values) {
 
     /** The operator of a requirement. */

@@ -51,7 +51,7 @@ final class RequirementRules {
         }
     }
 
-    /** One problem alone, several in brackets. */
+    /** Joins the errors, in brackets if there are several. */
     static String joined(List<Cause> causes) {
         List<String> texts = causes.stream()
                 .map(cause -> cause.field() + ": " + cause.message())

@@ -1,4 +1,4 @@
-/** Label and field selectors: their query grammar, their object form, and matching. */
+/** Parses and matches label and field selectors. */
 @NullMarked
 package io.davit.model.selector;
 

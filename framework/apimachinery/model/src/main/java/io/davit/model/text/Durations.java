@@ -67,7 +67,7 @@ public final class Durations {
         }
     }
 
-    /** Reads numbers with units, without blanks: {@code 1h30m}, {@code -1.5s}, {@code 0}. */
+    /** Parses a Go duration such as {@code 1h30m}, {@code -1.5s} or {@code 0}. Spaces are not allowed. */
     public static Duration parse(String text) throws UnreadableException {
         return new Durations(text).read();
     }
@@ -124,7 +124,7 @@ public final class Durations {
         long sum = 0;
         while (at < whole.length()) {
             sum += part();
-            // unsigned: 2^63 is what only a negative duration can have
+            // Compared as unsigned, because only a negative duration can have the magnitude 2^63.
             if (Long.compareUnsigned(sum, Long.MIN_VALUE) > 0) {
                 throw invalid();
             }
@@ -135,7 +135,7 @@ public final class Durations {
         return Duration.ofNanos(negative ? -sum : sum);
     }
 
-    /** One number with its unit, in nanoseconds; 2^63 at most. */
+    /** Parses one number with its unit, and returns at most 2^63 nanoseconds. */
     private long part() throws UnreadableException {
         if (!isDigit() && whole.charAt(at) != '.') {
             throw invalid();
@@ -150,7 +150,7 @@ public final class Durations {
             long read = 0;
             boolean full = false;
             for (; isDigit(); at++) {
-                // digits beyond the precision of 63 bits are passed over
+                // Digits beyond 63 bits of precision are ignored.
                 full |= read > (Long.MAX_VALUE - 9) / 10;
                 if (!full) {
                     read = read * 10 + whole.charAt(at) - '0';
@@ -174,7 +174,7 @@ public final class Durations {
         return nanos;
     }
 
-    /** Unsigned: 2^63 is the most. */
+    /** Parses an unsigned integer of at most 2^63. */
     private long wholeNumber() throws UnreadableException {
         long value = 0;
         for (; isDigit(); at++) {

@@ -33,7 +33,7 @@ public final class MailAddress {
         return reader.address(true) == 1 && reader.skipComments() && reader.isAtEnd();
     }
 
-    /** How many addresses there are in an address or a group of them; negative when it is neither. */
+    /** Parses an address or a group, and returns the number of addresses; negative if the syntax is invalid. */
     private int address(boolean groups) {
         skipBlanks();
         if (isAtEnd()) {
@@ -136,7 +136,9 @@ public final class MailAddress {
         return -1;
     }
 
-    /** @param free whether dots may stand anywhere */
+    /**
+     * @param free whether dots are allowed at any position
+     */
     private boolean atom(boolean free) {
         int start = at;
         while (!isAtEnd() && isVisible(text.charAt(at)) && SPECIAL.indexOf(text.charAt(at)) < 0) {
@@ -159,7 +161,7 @@ public final class MailAddress {
         return true;
     }
 
-    /** Comments nest. */
+    /** Skips a comment, which may be nested. */
     private boolean comment() {
         int depth = 0;
         do {
@@ -187,7 +189,7 @@ public final class MailAddress {
         return true;
     }
 
-    /** A word that is encoded (RFC 2047) must be so in a known character set. */
+    /** Returns whether a word is plain, or is encoded (RFC 2047) in a known character set. */
     private static boolean isReadable(String word) {
         Matcher encoded = ENCODED_WORD.matcher(word);
         if (!encoded.matches()) {

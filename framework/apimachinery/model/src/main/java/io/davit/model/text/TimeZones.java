@@ -7,7 +7,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The names of the time zone database. Java adds names of its own and leaves out some short ones.
+ * Resolves the names of the IANA time zone database, from which Java's zone IDs differ: they add some names and omit
+ * some short ones.
  *
  * @see <a href="https://www.iana.org/time-zones">Time zone database</a>
  */
@@ -34,7 +35,7 @@ public final class TimeZones {
         return find(name).orElseGet(() -> ZoneId.of(name));
     }
 
-    /** The zone of a name, in the letters of the database; the empty name is UTC. */
+    /** Returns the zone with this case-sensitive name. The empty name is UTC. */
     public static Optional<ZoneId> find(String name) {
         if (name.isEmpty()) {
             return Optional.of(ZoneOffset.UTC);

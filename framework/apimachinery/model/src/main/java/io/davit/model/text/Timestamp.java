@@ -10,23 +10,23 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 
 /**
- * A parsed date and time with the UTC offset that it was written with.
+ * A parsed date and time with its original UTC offset.
  *
- * @param local what the clock showed there
- * @param offset seconds east of UTC; up to 25 hours
+ * @param local the local date and time
+ * @param offset the offset in seconds east of UTC, up to 25 hours
  * @see <a href="https://www.rfc-editor.org/rfc/rfc3339">RFC 3339</a>
  */
 public record Timestamp(LocalDateTime local, int offset) {
 
     /** The supported layouts, written with Go's reference time. */
     public enum Form {
-        /** RFC 3339; a fraction may follow the seconds. */
+        /** RFC 3339, with optional fractional seconds. */
         SECONDS("2006-01-02T15:04:05Z07:00"),
-        /** RFC 3339 with exactly six digits of a fraction. */
+        /** RFC 3339 with exactly six fractional digits. */
         MICROS("2006-01-02T15:04:05.000000Z07:00"),
-        /** Without a zone: UTC. */
+        /** A date and time without an offset, interpreted as UTC. */
         LOCAL("2006-01-02T15:04:05"),
-        /** A day, which begins in UTC. */
+        /** A date, interpreted as midnight UTC. */
         DATE("2006-01-02");
 
         private final String layout;
@@ -72,7 +72,7 @@ public record Timestamp(LocalDateTime local, int offset) {
         return local.toInstant(ZoneOffset.UTC).minusSeconds(offset);
     }
 
-    /** With the written offset, or in UTC where Java does not support that offset. */
+    /** Returns the time with its original offset, or in UTC if Java does not support that offset. */
     public OffsetDateTime withOffset() {
         return Math.abs(offset) <= ZoneOffset.MAX.getTotalSeconds()
                 ? local.atOffset(ZoneOffset.ofTotalSeconds(offset))
@@ -96,7 +96,7 @@ public record Timestamp(LocalDateTime local, int offset) {
         return out.append('"').toString();
     }
 
-    /** Reads one element after the other. */
+    /** Parses the elements of a timestamp in order. */
     private static final class Reader {
 
         private final String text;
@@ -162,7 +162,7 @@ public record Timestamp(LocalDateTime local, int offset) {
             at++;
         }
 
-        /** Any number of digits after a point or a comma; beyond nanoseconds they are dropped. */
+        /** Parses fractional seconds after a point or comma, truncating them to nanoseconds. */
         private int fraction() {
             if (!isPoint() || !isDigit(at + 1)) {
                 return 0;

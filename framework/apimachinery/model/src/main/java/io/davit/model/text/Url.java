@@ -7,18 +7,19 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A URL as Kubernetes takes it apart: looser than RFC 3986 in its characters, strict in escapes, hosts and ports.
+ * A URL, parsed like Go's {@code net/url}: more lenient than RFC 3986 about characters, but strict about escapes, hosts
+ * and ports.
  *
- * @param opaque what follows the scheme when that is no path
- * @param user name and password, escaped; null for none
- * @param omitsHost whether a path follows the scheme at once, as in {@code file:/x}
- * @param host with the port
- * @param path unescaped
- * @param rawPath as written
- * @param query as written; null when there is no question mark
- * @param fragment unescaped
- * @param rawFragment as written
- * @see <a href="https://pkg.go.dev/net/url#Parse">The rules, which are Go's</a>
+ * @param opaque the part after the scheme, if it is not a path
+ * @param user the escaped user name and password; null if there is none
+ * @param omitsHost whether the path directly follows the scheme, as in {@code file:/x}
+ * @param host the host, including the port
+ * @param path the unescaped path
+ * @param rawPath the path as written
+ * @param query the query as written; null if there is no question mark
+ * @param fragment the unescaped fragment
+ * @param rawFragment the fragment as written
+ * @see <a href="https://pkg.go.dev/net/url#Parse">Go's url.Parse</a>
  */
 public record Url(
         String scheme,
@@ -32,7 +33,7 @@ public record Url(
         String fragment,
         String rawFragment) {
 
-    /** Reads any URL, also one that is relative or empty. */
+    /** Parses a URL, which may be relative or empty. */
     public static Url parse(String text) throws UnreadableException {
         int hash = text.indexOf('#');
         String before = hash < 0 ? text : text.substring(0, hash);
@@ -100,7 +101,7 @@ public record Url(
                 : path.equals("*") ? "*" : UrlEscapes.escape(path, UrlEscapes.Part.PATH);
     }
 
-    /** Every value of every key, in order; pairs that are malformed are left out. */
+    /** Returns the query parameters in order, skipping malformed pairs. */
     public Map<String, List<String>> values() {
         Map<String, List<String>> values = new LinkedHashMap<>();
         for (String pair : (query == null ? "" : query).split("&", -1)) {
@@ -113,7 +114,7 @@ public record Url(
                 String value = UrlEscapes.unescape(equals < 0 ? "" : pair.substring(equals + 1), UrlEscapes.Part.QUERY);
                 values.computeIfAbsent(key, _ -> new ArrayList<>()).add(value);
             } catch (UnreadableException e) {
-                // left out
+                // Malformed pairs are skipped.
             }
         }
         return values;

@@ -10,7 +10,7 @@ final class UrlEscapes {
 
     private static final HexFormat HEX = HexFormat.of().withUpperCase();
 
-    /** The parts, with the characters beside letters and digits that stand there as they are. */
+    /** The parts of a URL, each with the characters that need no escaping in addition to letters and digits. */
     enum Part {
         PATH("-_.~$&+,/:;=@"),
         HOST("-_.~!$&'()*+,;=:[]<>\""),
@@ -53,7 +53,7 @@ final class UrlEscapes {
         return escaped.toString();
     }
 
-    /** Whether a path or fragment can stay as written. */
+    /** Returns whether a path or fragment is already validly escaped. */
     static boolean isEscaped(String text) {
         return text.chars().allMatch(c -> "!$&'()*+,;=:@[]%".indexOf(c) >= 0 || !Part.PATH.escapes(c));
     }
@@ -77,7 +77,7 @@ final class UrlEscapes {
         return bytes.toString(StandardCharsets.UTF_8);
     }
 
-    /** In hosts only bytes beyond ASCII may be escaped, and the percent sign before a zone. */
+    /** Decodes one escape. In a host, only non-ASCII bytes and the percent sign before a zone may be escaped. */
     private static int escaped(byte[] text, int at, Part part) throws UnreadableException {
         int high = digit(text, at + 1);
         int low = digit(text, at + 2);

@@ -81,7 +81,7 @@ final class UrlReader {
         }
     }
 
-    /** Where the colon after the scheme is; negative for no scheme. */
+    /** Returns the index of the colon after the scheme; negative if there is no scheme. */
     private static int schemeEnd(String text) {
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
@@ -124,7 +124,7 @@ final class UrlReader {
         return UrlEscapes.unescape(written, Part.HOST);
     }
 
-    /** An IPv6 address in brackets, perhaps with a zone. */
+    /** Parses a bracketed IPv6 address with an optional zone. */
     private static String literal(String written) throws UnreadableException {
         int end = written.lastIndexOf(']');
         if (end < 0) {
@@ -162,7 +162,7 @@ final class UrlReader {
         }
     }
 
-    /** Nothing, or a colon with or without digits. */
+    /** Returns whether the string is empty, or a colon followed by optional digits. */
     static boolean isPort(String text) {
         return text.isEmpty() || (text.charAt(0) == ':' && text.chars().skip(1).allMatch(c -> c >= '0' && c <= '9'));
     }

@@ -47,7 +47,7 @@ public final class FieldSet {
         return set;
     }
 
-    /** The form of {@code fieldsV1}. */
+    /** Serializes the set as {@code fieldsV1}. */
     public ObjectNode fieldsV1() {
         ObjectNode json = Json.object();
         TreeSet<PathElement> all = new TreeSet<>(members);
@@ -81,7 +81,9 @@ public final class FieldSet {
         children.putAll(other.children);
     }
 
-    /** The set below an element, for building a set; {@link #dropEmpty} forgets those that stayed empty. */
+    /**
+     * Returns the child set of an element, creating it if necessary. {@link #dropEmpty} removes those that stay empty.
+     */
     public FieldSet fill(PathElement element) {
         return children.computeIfAbsent(element, e -> new FieldSet());
     }
@@ -93,24 +95,27 @@ public final class FieldSet {
         }
     }
 
-    /** Whether the element is a member itself; what is below it does not count. */
+    /** Returns whether the element itself is a member, regardless of its descendants. */
     public boolean has(PathElement element) {
         return members.contains(element);
     }
 
-    /** The members below an element; null where there are none. */
+    /** Returns the child set of an element, or null if it has none. */
     public @Nullable FieldSet below(PathElement element) {
         return children.get(element);
     }
 
-    /** Every element that is a member or has members below it, in order. */
+    /** Returns the sorted elements that are members or have descendants. */
     public SortedSet<PathElement> elements() {
         TreeSet<PathElement> all = new TreeSet<>(members);
         all.addAll(children.keySet());
         return all;
     }
 
-    /** Every member with the text of its path, such as {@code .spec.ports[port=80]}: those of a level come before what is below. */
+    /**
+     * Returns the path of every member, such as {@code .spec.ports[port=80]}. The members of a level precede their
+     * descendants.
+     */
     public List<String> paths() {
         List<String> paths = new ArrayList<>();
         paths("", paths);
@@ -134,7 +139,7 @@ public final class FieldSet {
         return result;
     }
 
-    /** The members of both sets. */
+    /** Returns the members that are in both sets. */
     public FieldSet intersection(FieldSet other) {
         FieldSet result = new FieldSet();
         result.members.addAll(members);
@@ -148,12 +153,12 @@ public final class FieldSet {
         return result;
     }
 
-    /** Without the members of the other set; what is below them stays. */
+    /** Returns this set without the other's members, keeping their descendants. */
     public FieldSet difference(FieldSet other) {
         return difference(other, false);
     }
 
-    /** Without the members of the other set and everything below them. */
+    /** Returns this set without the other's members and their descendants. */
     public FieldSet recursiveDifference(FieldSet other) {
         return difference(other, true);
     }
@@ -178,7 +183,7 @@ public final class FieldSet {
         }
     }
 
-    /** A set of plain fields, such as {@code metadata.name}. */
+    /** Creates a set from dotted field paths such as {@code metadata.name}. */
     public static FieldSet ofFields(String... paths) {
         FieldSet set = new FieldSet();
         for (String path : paths) {

@@ -26,7 +26,7 @@ public final class PathElement implements Comparable<PathElement> {
     private final String text;
     private final @Nullable JsonNode content;
 
-    /** The keys of an element, ready to be compared: that is done often. */
+    /** The parsed keys of a list element, cached because they are compared often. */
     private final List<Map.Entry<String, JsonNode>> keys;
 
     private PathElement(String text, @Nullable JsonNode content) {
@@ -39,7 +39,7 @@ public final class PathElement implements Comparable<PathElement> {
         return new PathElement("f:" + name, null);
     }
 
-    /** The element of a list whose keys have these values. */
+    /** Returns the path element for the list element with these key values. */
     public static PathElement key(SortedMap<String, JsonNode> keys) {
         ObjectNode json = Json.object();
         keys.forEach((name, value) -> json.set(name, Values.plain(value)));
@@ -55,7 +55,9 @@ public final class PathElement implements Comparable<PathElement> {
         return new PathElement("i:" + index, null);
     }
 
-    /** Whether the text has an unknown prefix, which a later version may define. Such elements are dropped. */
+    /**
+     * Returns whether the string has an unknown prefix, which a later version may define. Such elements are dropped.
+     */
     static boolean isOfTheFuture(String text) {
         return text.length() >= 2 && text.charAt(1) == ':' && KINDS.indexOf(text.charAt(0)) < 0;
     }
@@ -88,17 +90,17 @@ public final class PathElement implements Comparable<PathElement> {
         return key(keys);
     }
 
-    /** As {@code fieldsV1} has it. */
+    /** Returns the form used in {@code fieldsV1}. */
     public String text() {
         return text;
     }
 
-    /** The name of a field; null for other steps. */
+    /** Returns the field name, or null if this element is not a field. */
     public @Nullable String fieldName() {
         return text.charAt(0) == 'f' ? text.substring(2) : null;
     }
 
-    /** As messages show it: {@code .name}, {@code [name="x"]}, {@code [="x"]}, {@code [0]}. */
+    /** Returns the form used in messages: {@code .name}, {@code [name="x"]}, {@code [="x"]} or {@code [0]}. */
     public String readable() {
         return switch (text.charAt(0)) {
             case 'f' -> "." + text.substring(2);

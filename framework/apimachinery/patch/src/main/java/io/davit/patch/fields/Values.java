@@ -10,7 +10,7 @@ import tools.jackson.databind.node.DecimalNode;
 import tools.jackson.databind.node.LongNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Equality and order of JSON values, for which 1 and 1.0 are the same number, however they are held. */
+/** Compares JSON values, treating 1 and 1.0 as equal regardless of their node types. */
 public final class Values {
 
     /** The sort order of types: numbers, strings, booleans, nulls, then containers. */
@@ -53,7 +53,7 @@ public final class Values {
         return true;
     }
 
-    /** The value with one way to write each number. */
+    /** Returns the value with all numbers normalized. */
     static JsonNode plain(JsonNode value) {
         if (!value.isNumber() || value.isInt() || value.isLong()) {
             return value;

@@ -1,4 +1,4 @@
-/** Sets of paths into an object. */
+/** Sets of field paths, as stored in {@code managedFields}. */
 @NullMarked
 package io.davit.patch.fields;
 

@@ -11,14 +11,16 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** An apply would change fields that other managers own. */
+/** Thrown if an apply would change fields that other managers own. */
 final class Conflicts extends Exception {
 
     private static final long serialVersionUID = 1L;
 
     private final transient SortedMap<Manager.Id, Manager> owners;
 
-    /** @param owners managers with those of their fields that would change */
+    /**
+     * @param owners the other managers, each with its conflicting fields
+     */
     Conflicts(SortedMap<Manager.Id, Manager> owners) {
         super("apply conflicts", null, false, false);
         this.owners = owners;

@@ -26,7 +26,10 @@ final class LastApplied {
 
     private LastApplied() {}
 
-    /** The fields whose live values equal those in the annotation, which kubectl may take over without a conflict. Empty for other managers. */
+    /**
+     * Returns the fields whose live values equal those in the annotation, which kubectl may take over without a
+     * conflict. Empty for other managers.
+     */
     static FieldSet mayBeTaken(Typed live, Manager applier) {
         String annotation = annotation(live.object());
         if (!applier.name().equals(KUBECTL) || annotation.isEmpty()) {

@@ -193,12 +193,12 @@ public final class ManagedFields {
         return type;
     }
 
-    /** Whether two objects differ in nothing but the times of their managers. */
+    /** Returns whether two objects differ only in the timestamps of their managed fields. */
     public static boolean differOnlyInTimes(ObjectNode one, ObjectNode other) {
         return equalBut(one, other, "metadata", (first, second) -> equalBut(first, second, FIELD, SAME_MANAGERS));
     }
 
-    /** Whether two objects are equal, with one field of theirs compared in another way. */
+    /** Returns whether two objects are equal, using a custom comparison for one field. */
     private static boolean equalBut(
             JsonNode one, JsonNode other, String field, BiPredicate<JsonNode, JsonNode> comparison) {
         if (!(one instanceof ObjectNode first) || !(other instanceof ObjectNode second)) {

@@ -8,11 +8,11 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A field manager: the entry of one writer in {@code managedFields}.
+ * One entry of {@code managedFields}.
  *
  * @param operation {@code Apply} or {@code Update}
- * @param apiVersion the version that the paths of the fields are in
- * @param time when the manager last wrote; empty when that is not told
+ * @param apiVersion the API version to which the field paths refer
+ * @param time the time of the manager's last write; empty if unknown
  */
 public record Manager(
         String name, String operation, String apiVersion, String subresource, String time, FieldSet fields) {
@@ -20,7 +20,7 @@ public record Manager(
     private static final String APPLY = "Apply";
     private static final String UPDATE = "Update";
 
-    /** An order of entries as {@code managedFields} shows them. */
+    /** The order of the entries in {@code managedFields}. */
     static final Comparator<Manager> SHOWN = Comparator.comparing(Manager::operation)
             .thenComparing(Manager::time)
             .thenComparing(Manager::name)
@@ -54,7 +54,7 @@ public record Manager(
         return new Manager(name, UPDATE, apiVersion, subresource, "", new FieldSet());
     }
 
-    /** An entry of {@code managedFields}; null when it is malformed. */
+    /** Parses an entry of {@code managedFields}; returns null if it is malformed. */
     static @Nullable Manager parse(JsonNode entry) {
         JsonNode fieldsV1 = entry.path("fieldsV1");
         FieldSet fields = fieldsV1.isMissingNode() || fieldsV1.isNull()
@@ -115,7 +115,7 @@ public record Manager(
         return new Manager(name, operation, apiVersion, subresource, now, fields);
     }
 
-    /** As the message of a conflict names it. */
+    /** Describes the manager for a conflict message. */
     String readable() {
         String shown = Json.quote(name);
         String where = subresource.isEmpty() ? shown : shown + " with subresource " + Json.quote(subresource);

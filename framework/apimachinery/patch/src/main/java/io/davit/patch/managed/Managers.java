@@ -22,7 +22,7 @@ final class Managers {
         this.all = all;
     }
 
-    /** The entries of a {@code managedFields}; null when any of them is malformed. */
+    /** Parses {@code managedFields}; returns null if any entry is malformed. */
     static @Nullable Managers parse(JsonNode entries) {
         TreeMap<Manager.Id, Manager> all = new TreeMap<>();
         for (JsonNode entry : entries) {
@@ -35,7 +35,7 @@ final class Managers {
         return new Managers(all);
     }
 
-    /** In the order of {@code managedFields}. */
+    /** Serializes the managers as {@code managedFields}. */
     ArrayNode json() {
         List<Manager> shown = new ArrayList<>(all.values());
         shown.sort(Manager.SHOWN);

@@ -42,7 +42,10 @@ final class Ownership {
      */
     record Updated(Managers others, FieldSet written) {}
 
-    /** An update takes what it changes from everybody, the writer's own earlier entry included. */
+    /**
+     * Handles an update, which takes the fields that it changes from all managers, including the writer's own earlier
+     * entry.
+     */
     Updated update(Typed live, Typed next, Managers present) {
         Managers managers = reconciled(live, present);
         Comparison changes = live.compare(next).ignoring(versions.reset(next.apiVersion()));
@@ -56,9 +59,9 @@ final class Ownership {
     }
 
     /**
-     * An apply by a manager.
+     * Handles an apply.
      *
-     * @throws Conflicts when it would change what others own and is not forced
+     * @throws Conflicts if it would change fields that other managers own, and is not forced
      */
     Applied apply(Typed live, Typed applied, Managers present, Manager applier, boolean force) throws Conflicts {
         Managers managers = reconciled(live, present);
@@ -75,7 +78,7 @@ final class Ownership {
         return new Applied(merged.sameAs(live) ? null : merged, managers);
     }
 
-    /** The managers after the applier has taken what it changes from the others. */
+    /** Returns the managers after the applier has taken over the fields that it changes. */
     private Managers taken(Typed live, Typed merged, Managers managers, Manager.Id applier, boolean force)
             throws Conflicts {
         Comparison changes = live.compare(merged).ignoring(versions.reset(merged.apiVersion()));
@@ -103,7 +106,7 @@ final class Ownership {
         });
     }
 
-    /** What changes in the version of a manager; null where that version is gone. */
+    /** Returns the changes in a manager's API version, or null if that version no longer exists. */
     private @Nullable Comparison comparison(Typed live, Typed next, Comparison changes, String version) {
         if (version.equals(next.apiVersion())) {
             return changes;

@@ -15,7 +15,7 @@ import tools.jackson.databind.node.ArrayNode;
  */
 public final class ScaleOwnership {
 
-    /** The version that a Scale always has. */
+    /** The API version of every Scale. */
     public static final String API_VERSION = "autoscaling/v1";
 
     private static final FieldSet REPLICAS = FieldSet.ofFields("spec.replicas");
@@ -29,14 +29,14 @@ public final class ScaleOwnership {
     }
 
     /**
-     * @param managedFields the object's
-     * @param paths where the replicas are in each version of the object; an empty set for a version that cannot be scaled
+     * @param managedFields the {@code managedFields} of the scaled object
+     * @param paths the path of the replicas field in each version; an empty set for a version that cannot be scaled
      */
     public static ScaleOwnership of(JsonNode managedFields, Map<String, FieldSet> paths) {
         return new ScaleOwnership(Objects.requireNonNullElse(Managers.parse(managedFields), Managers.NONE), paths);
     }
 
-    /** The {@code managedFields} of the Scale. */
+    /** Returns the {@code managedFields} of the Scale. */
     public ArrayNode ofScale() {
         Managers scalers = Managers.NONE;
         for (Manager owner : owners.all()) {
@@ -49,9 +49,9 @@ public final class ScaleOwnership {
     }
 
     /**
-     * The {@code managedFields} of the object after its Scale was written.
+     * Returns the {@code managedFields} of the object after its Scale was written.
      *
-     * @param ofScale the Scale's, after the write
+     * @param ofScale the Scale's {@code managedFields} after the write
      * @param apiVersion the version of the object through which the Scale was written
      */
     public ArrayNode ofObject(JsonNode ofScale, String apiVersion) {
@@ -83,7 +83,7 @@ public final class ScaleOwnership {
         return path != null && !owner.fields().intersection(path).isEmpty();
     }
 
-    /** The same writer, whatever the version. */
+    /** Finds the entry of the same manager, in any API version. */
     private static @Nullable Manager same(Managers among, Manager writer) {
         for (Manager manager : among.all()) {
             if (manager.name().equals(writer.name())

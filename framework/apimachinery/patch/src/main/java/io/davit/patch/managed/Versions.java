@@ -8,14 +8,14 @@ import tools.jackson.databind.node.ObjectNode;
 /** The API versions of a kind: their types, conversions and reset fields. */
 public interface Versions {
 
-    /** The type of the kind in a version; null where the kind has no such version any more. */
+    /** Returns the kind's type in a version, or null if that version no longer exists. */
     @Nullable
     Type type(String apiVersion);
 
     /**
-     * An object in another version.
+     * Converts an object to another version.
      *
-     * @throws io.davit.model.error.ApiException when it cannot be converted
+     * @throws io.davit.model.error.ApiException if the conversion fails
      */
     ObjectNode convert(ObjectNode object, String from, String to);
 

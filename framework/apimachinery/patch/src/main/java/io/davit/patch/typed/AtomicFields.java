@@ -7,7 +7,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Finds the maps and lists that have a single owner: an apply would replace them as a whole. */
+/** Finds the atomic maps and lists, which have a single owner and which an apply replaces entirely. */
 final class AtomicFields {
 
     private final List<String> found = new ArrayList<>();

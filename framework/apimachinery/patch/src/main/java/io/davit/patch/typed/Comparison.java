@@ -18,8 +18,9 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What differs between two states of an object, as sets of paths. Maps are compared field by field and keyed lists element by
- * element; scalars, atomic maps and all other lists as a whole. What the schema does not know is compared like maps of anything.
+ * The differences between two states of an object, as sets of paths. Maps are compared by field and keyed lists by
+ * element; scalars, atomic maps and other lists are compared as single values. Values without a schema are compared as
+ * untyped maps.
  */
 public record Comparison(FieldSet added, FieldSet modified, FieldSet removed) {
 
@@ -42,7 +43,7 @@ public record Comparison(FieldSet added, FieldSet modified, FieldSet removed) {
         return added.union(modified);
     }
 
-    /** Without what is in the set and below it. */
+    /** Returns the comparison without these fields and their descendants. */
     public Comparison ignoring(FieldSet fields) {
         return fields.isEmpty()
                 ? this
@@ -82,7 +83,7 @@ public record Comparison(FieldSet added, FieldSet modified, FieldSet removed) {
         } else if (before == null || old == now) {
             leaf = compare(element, before, after, type, now);
         } else {
-            // what was below is gone, what is below is new, and the value itself has changed
+            // The old descendants are removed, the new ones are added, and the value itself is modified.
             compare(element, before, after, type, old);
             leaf = compare(element, before, after, type, now);
         }

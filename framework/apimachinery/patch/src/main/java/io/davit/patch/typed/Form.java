@@ -1,6 +1,6 @@
 package io.davit.patch.typed;
 
-/** How a value is merged: field by field, element by element, or as a whole. */
+/** How a value is merged: by field, by element, or atomically. */
 enum Form {
     MAP,
     LIST,

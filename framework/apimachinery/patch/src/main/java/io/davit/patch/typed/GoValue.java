@@ -15,17 +15,17 @@ final class GoValue {
 
     private GoValue() {}
 
-    /** {@code &{map[a:1]}}. */
+    /** Formats a value like {@code &{map[a:1]}}. */
     static String held(JsonNode value) {
         return "&{" + (value.isNull() ? "NULL_VALUE" : printed(value)) + "}";
     }
 
-    /** {@code &value.valueUnstructured{Value:5}}. */
+    /** Formats a value like {@code &value.valueUnstructured{Value:5}}. */
     static String source(JsonNode value) {
         return "&value.valueUnstructured{Value:" + (value.isNull() ? "0" : written(value)) + "}";
     }
 
-    /** {@code map[string]interface {}}. */
+    /** Returns the Go type, such as {@code map[string]interface {}}. */
     static String type(JsonNode value) {
         return switch (value.getNodeType()) {
             case OBJECT -> "map[string]interface {}";

@@ -84,7 +84,7 @@ final class Merge {
                 }
                 at++;
                 if (shared && awaited == null) {
-                    // one of several with the same key, which were merged before
+                    // A duplicate of an element that was already merged.
                     break;
                 }
             }
@@ -101,7 +101,10 @@ final class Merge {
         return merged;
     }
 
-    /** The first applied element from a place on that is there already: live elements are passed until it comes. */
+    /**
+     * Returns the first applied element from {@code from} that is also in the live list. Live elements are copied until
+     * it is reached.
+     */
     private static @Nullable PathElement nextShared(
             List<PathElement> applied, int from, Map<PathElement, JsonNode> known) {
         for (PathElement element : applied.subList(from, applied.size())) {
@@ -112,7 +115,7 @@ final class Merge {
         return null;
     }
 
-    /** Elements that come twice are not merged with anything. */
+    /** Indexes a list by path element. Duplicate elements are never merged. */
     private static Map<PathElement, JsonNode> byElement(ArrayNode list, List<PathElement> elements) {
         Map<PathElement, JsonNode> known = new HashMap<>();
         for (int i = 0; i < elements.size(); i++) {

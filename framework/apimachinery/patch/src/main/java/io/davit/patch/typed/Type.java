@@ -32,16 +32,17 @@ public final class Type {
         this.metadata = metadata;
     }
 
-    /** The type of a built-in kind. */
+    /** Returns the type of a built-in kind. */
     public static Type builtIn(Schema schema) {
         return new Type(schema, false, false, null);
     }
 
     /**
-     * The type of a custom resource, whose schema need not tell of apiVersion, kind and metadata.
+     * Returns the type of a custom resource, whose schema need not declare {@code apiVersion}, {@code kind} and {@code
+     * metadata}.
      *
-     * @param metadata the schema of every object's metadata
-     * @param keepsUnknown whether nothing is pruned
+     * @param metadata the schema of {@code ObjectMeta}
+     * @param keepsUnknown whether unknown fields are preserved
      */
     public static Type custom(Schema schema, Schema metadata, boolean keepsUnknown) {
         return new Type(schema, keepsUnknown, true, metadata);
@@ -64,17 +65,17 @@ public final class Type {
         return map ? Form.MAP : list ? Form.LIST : Form.SCALAR;
     }
 
-    /** Whether a map is owned as a whole. */
+    /** Returns whether this is an atomic map, which has a single owner. */
     boolean isAtomicMap() {
         return schema.atomicMap() || isRaw();
     }
 
-    /** Whether a list is owned as a whole. */
+    /** Returns whether this is an atomic list, which has a single owner. */
     boolean isAtomicList() {
         return schema.listType() == ListType.ATOMIC;
     }
 
-    /** Whether the type says nothing about a map, so that nothing can have changed about it. */
+    /** Returns whether this is an untyped map, whose topology cannot have changed. */
     boolean isUndeclaredMap() {
         return schema.properties().isEmpty() && schema.additionalProperties() == null;
     }
@@ -84,7 +85,7 @@ public final class Type {
         return schema.reference().endsWith(".runtime.RawExtension");
     }
 
-    /** Whether the field has a name in the schema, rather than being a key of a map. */
+    /** Returns whether the name is a declared field rather than a map key. */
     boolean declares(String name) {
         return schema.property(name) != null || (resource && isOfEveryResource(name));
     }
@@ -93,7 +94,7 @@ public final class Type {
         return name.equals("apiVersion") || name.equals("kind") || name.equals("metadata");
     }
 
-    /** The type of a field; null where there may be no such field. */
+    /** Returns the type of a field, or null if the field is not allowed. */
     @Nullable
     Type field(String name) {
         if (resource && isOfEveryResource(name)) {
@@ -110,7 +111,7 @@ public final class Type {
         return allowed ? ANYTHING : null;
     }
 
-    /** The type of the elements of a list. */
+    /** Returns the element type of a list. */
     Type items() {
         Schema items = schema.items();
         return items == null ? ANYTHING : below(items);

@@ -10,7 +10,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public record Typed(ObjectNode object, Type type, String apiVersion) {
 
-    /** Every field and element that the object mentions. */
+    /** Returns all fields and list elements that the object sets. */
     public FieldSet fields() {
         return MentionedFields.in(object, type);
     }
@@ -25,12 +25,12 @@ public record Typed(ObjectNode object, Type type, String apiVersion) {
         return with(Merge.of(object, applied.object, type));
     }
 
-    /** This object without these fields and elements. */
+    /** Returns this object without these fields and elements. */
     public Typed without(FieldSet fields) {
         return with(FieldRemoval.of(object, fields, type));
     }
 
-    /** The set with all fields on the way to its members that have a name of their own in the schema. */
+    /** Returns the set extended by all ancestors of its members that are declared fields. */
     public FieldSet withNamedFields(FieldSet fields) {
         return NamedFields.added(fields, type);
     }

@@ -3,7 +3,7 @@ package io.davit.schema.crd;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The types of conditions, and reading them. */
+/** The CRD condition types, and accessors for conditions. */
 final class Conditions {
 
     static final String NAMES_ACCEPTED = "NamesAccepted";

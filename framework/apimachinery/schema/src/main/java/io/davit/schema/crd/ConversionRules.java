@@ -51,7 +51,7 @@ final class ConversionRules {
         }
     }
 
-    /** Whether there is a CA bundle that can't be read. */
+    /** Returns whether the CA bundle is present but invalid. */
     static boolean hasBadCaBundle(JsonNode conversion) {
         String bundle =
                 conversion.path("webhook").path("clientConfig").path("caBundle").asString("");

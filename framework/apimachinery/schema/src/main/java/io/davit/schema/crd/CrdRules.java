@@ -33,7 +33,7 @@ public final class CrdRules {
 
     private CrdRules() {}
 
-    /** Fills in names, conversion, and the storage version where no version is stored, in place; idempotent. */
+    /** Sets the default names and conversion strategy, and initializes the stored versions, in place. Idempotent. */
     public static void applyDefaults(ObjectNode crd) {
         if (crd.path("status").path("storedVersions").isEmpty()) {
             recordStorageVersion(crd);
@@ -113,7 +113,7 @@ public final class CrdRules {
         return errors.causes();
     }
 
-    /** The versions whose schemas are as they were. */
+    /** Returns the versions whose schemas are unchanged. */
     private static Set<String> unchanged(CrdSpec spec, CrdSpec before) {
         Set<String> same = new HashSet<>();
         for (JsonNode version : spec.versions()) {
@@ -310,7 +310,7 @@ public final class CrdRules {
                     || type == Character.UNASSIGNED
                     || type == Character.LINE_SEPARATOR) {
                 int index = text.substring(0, i).getBytes(java.nio.charset.StandardCharsets.UTF_8).length;
-                // Upstream shows this text as JSON, others as Go quotes them.
+                // Kubernetes quotes this string as JSON, unlike others.
                 errors.add(new Cause(
                         "FieldValueInvalid",
                         "Invalid value: " + Json.quote(text)
@@ -352,7 +352,7 @@ public final class CrdRules {
         SchemaRules.validate(at, schema, form);
         errors.addAll(form.causes());
         if (!readable && form.isEmpty()) {
-            // each other keyword that structure cannot be read from is a mistake of form
+            // Any other keyword that prevents building a structural schema is reported as unsupported.
             errors.invalid(at, "", "OpenAPIV3Schema 'schema' is not supported");
         }
         if (structural) {
@@ -380,7 +380,7 @@ public final class CrdRules {
         Set<String> known = new HashSet<>();
         for (JsonNode version : spec.versions()) {
             String name = version.path("name").asString("");
-            // upstream looks for each stored version once: a second version of the same name finds none
+            // Kubernetes matches each stored version once, so a duplicate version name finds no match.
             boolean isStored = known.add(name)
                     && stored.valueStream().anyMatch(each -> each.asString("").equals(name));
             if (version.path("storage").asBoolean(false) && !isStored) {

@@ -47,7 +47,7 @@ final class CrdSpec {
         return spec.path(field);
     }
 
-    /** The value of a field that is there and the same in every version; null when it isn't. */
+    /** Returns a field's value if all versions have the same one; otherwise null. */
     @Nullable
     JsonNode shared(String field) {
         JsonNode first = null;
@@ -61,7 +61,7 @@ final class CrdSpec {
         return first;
     }
 
-    /** The value of a field in a version, unless all versions share it; null when it is absent or shared. */
+    /** Returns a field's value in one version; null if it is absent or shared by all versions. */
     @Nullable
     JsonNode own(JsonNode version, String field) {
         JsonNode value = version.path(field);

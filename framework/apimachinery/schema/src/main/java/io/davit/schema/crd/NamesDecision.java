@@ -69,7 +69,7 @@ public record NamesDecision(ObjectNode acceptedNames, Condition namesAccepted, C
             } else {
                 accepted.set("categories", categories.deepCopy());
             }
-            // the two that the API always shows
+            // Kubernetes always serializes these two.
             for (String always : List.of("plural", "kind")) {
                 if (!accepted.has(always)) {
                     accepted.put(always, "");

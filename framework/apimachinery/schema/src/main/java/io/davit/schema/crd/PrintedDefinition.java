@@ -74,7 +74,7 @@ final class PrintedDefinition {
         return to;
     }
 
-    /** What a version holds under one of its fields, null for none. */
+    /** Formats the value of a per-version field; null if it is absent. */
     static JsonNode ofVersion(String field, @Nullable JsonNode value) {
         if (value == null || value.isNull()) {
             return NullNode.getInstance();
@@ -188,7 +188,7 @@ final class PrintedDefinition {
         return BooleanNode.valueOf(from.path(field).asBoolean(false));
     }
 
-    /** As it is, with the members of maps in order; null where there is nothing. */
+    /** Returns a field's value with sorted keys; null if it is absent. */
     private static JsonNode plain(JsonNode from, String field) {
         return from.hasNonNull(field) ? Json.sorted(from.path(field)) : NullNode.getInstance();
     }

@@ -31,10 +31,10 @@ public interface RuleChecker {
      */
     List<Cause> rules(FieldPath path, ObjectNode schema, boolean eachMayCost, Predicate<FieldPath> inOrder);
 
-    /** Checks the defaults of one schema, which share a budget. */
+    /** Returns a checker for the defaults of one schema, which share a cost budget. */
     Defaults defaults();
 
-    /** Evaluates rules over defaults. */
+    /** Evaluates rules against default values. */
     interface Defaults {
 
         /** Evaluates a schema's rules against its default. {@code root} is true for the schema of a resource. */

@@ -5,7 +5,7 @@ import com.google.re2j.Pattern;
 import io.davit.model.error.FieldPath;
 import tools.jackson.databind.JsonNode;
 
-/** A path such as {@code .spec.colour} or {@code ['spec'].colour}, followed through a schema. */
+/** A path such as {@code .spec.colour} or {@code ['spec'].colour}, resolved against a schema. */
 public sealed interface SchemaPath {
 
     Pattern TOKEN = Pattern.compile("\\['((?:[^'\\\\]|\\\\.)*)'\\]|[.\\[\\]]|[^.\\[\\]]+");

@@ -47,7 +47,7 @@ final class SchemaRules {
             "XPreserveUnknownFields",
             "XValidations");
 
-    /** Where defaults are forbidden, why; and whether the schema is of metadata. */
+    /** The reason why defaults are forbidden here, if they are, and whether this is the schema of metadata. */
     private record Context(@Nullable String noDefaults, boolean meta) {}
 
     private final FieldErrors errors;

@@ -184,7 +184,7 @@ final class StructuralRules {
         return false;
     }
 
-    /** The logic keywords and the pattern of a schema or of a condition on one. */
+    /** Checks the logical junctors and the pattern of a schema or of a nested value validation. */
     private void logic(JsonNode schema, FieldPath path) {
         logic(schema, path, Json.same(schema.path("anyOf"), INT_OR_STRING));
     }

@@ -20,12 +20,12 @@ public final class CustomSchemas {
 
     private CustomSchemas() {}
 
-    /** For {@code components.schemas} of a version 3 document. */
+    /** Returns the schema for {@code components.schemas} of an OpenAPI v3 document. */
     public static ObjectNode v3(Schema schema, GroupVersionKind kind) {
         return kind(new OpenApiRewriter(false).object(schema.source()), kind);
     }
 
-    /** For {@code definitions} of the version 2 document. */
+    /** Returns the schema for {@code definitions} of the OpenAPI v2 document. */
     public static ObjectNode v2(Schema schema, GroupVersionKind kind) {
         ObjectNode object = schema.preservesUnknownFields()
                 ? Json.object().put("type", "object")

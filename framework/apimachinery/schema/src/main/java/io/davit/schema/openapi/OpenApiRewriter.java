@@ -52,12 +52,14 @@ final class OpenApiRewriter {
 
     private final boolean old;
 
-    /** {@code old} for version 2. */
+    /**
+     * @param old true for OpenAPI v2
+     */
     OpenApiRewriter(boolean old) {
         this.old = old;
     }
 
-    /** The schema of a whole object. */
+    /** Rewrites the root schema of an object. */
     ObjectNode object(ObjectNode source) {
         ObjectNode object = schema(source);
         ObjectNode properties = properties(object);

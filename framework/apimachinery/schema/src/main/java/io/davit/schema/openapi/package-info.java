@@ -1,4 +1,4 @@
-/** How the schemas of custom resources are published in OpenAPI documents. */
+/** Converts the schemas of custom resources for OpenAPI documents. */
 @NullMarked
 package io.davit.schema.openapi;
 

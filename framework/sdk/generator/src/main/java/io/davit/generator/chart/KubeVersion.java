@@ -13,10 +13,10 @@ import java.util.Map;
  */
 public record KubeVersion(int minor) {
 
-    /** Every operator uses server-side apply. */
+    /** The oldest supported version, because every operator uses server-side apply. */
     public static final KubeVersion OLDEST = new KubeVersion(22);
 
-    /** Webhooks are registered with match conditions. */
+    /** The oldest version for webhooks, which are registered with match conditions. */
     static final KubeVersion WEBHOOKS = new KubeVersion(28);
 
     private static final KubeVersion SELECTABLE_FIELDS = new KubeVersion(30);

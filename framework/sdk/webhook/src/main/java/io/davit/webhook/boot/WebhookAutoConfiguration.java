@@ -122,7 +122,7 @@ public final class WebhookAutoConfiguration {
         return plans;
     }
 
-    @SuppressWarnings({"unchecked", "rawtypes"}) // the type parameters of the interface say so
+    @SuppressWarnings({"unchecked", "rawtypes"}) // The interface's type parameters guarantee the types.
     private static void add(Conversion bean, Conversions conversions) {
         Class<?>[] versions = Objects.requireNonNull(
                 GenericTypeResolver.resolveTypeArguments(AopUtils.getTargetClass(bean), Conversion.class),
@@ -133,7 +133,7 @@ public final class WebhookAutoConfiguration {
                 versions[1].asSubclass(CustomResource.class));
     }
 
-    /** With a validator among the application's beans. */
+    /** Active if the application has a Jakarta Validator bean. */
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(Validator.class)
     static class ConstraintConfiguration {

@@ -137,7 +137,7 @@ record Configurations(KubernetesClient client, String name) {
         }
     }
 
-    /** With the uid, an object that is deleted meanwhile is not created again. */
+    /** Applies a configuration. Its UID prevents recreating an object that was deleted in the meantime. */
     private <T extends HasMetadata> void apply(T configuration, String manager) {
         T present = client.resource(configuration).get();
         if (present == null) {

@@ -4,10 +4,10 @@ import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingWebhoo
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingWebhookBuilder;
 
 /**
- * One webhook of a configuration. Mutating ones have the same form as validating ones.
+ * One webhook of a configuration. Mutating and validating webhooks use the same model class.
  *
- * @param path at which it is served
- * @param webhook all but its {@code clientConfig}
+ * @param path the URL path at which it is served
+ * @param webhook the webhook without its {@code clientConfig}
  */
 public record Entry(boolean mutates, String path, ValidatingWebhook webhook) {
 

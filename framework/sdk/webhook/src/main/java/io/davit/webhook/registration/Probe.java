@@ -48,7 +48,7 @@ record Probe(String webhook, String namespace, String label) {
         return "trial." + name + ".davit.io";
     }
 
-    /** Releases in one namespace have different labels; a name may be too long for one. */
+    /** Creates the watchdog's probe, with a label that is unique to the release and fits the length limit. */
     static Probe ofWatchdog(String name, String namespace) {
         return new Probe(
                 "watchdog." + name + ".davit.io",

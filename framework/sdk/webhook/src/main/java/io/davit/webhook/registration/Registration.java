@@ -83,7 +83,7 @@ public final class Registration {
             configurations.write(entries, address, bundle);
             converted.write(bundle);
             if (address instanceof Address.Beside) {
-                // Whoever started this process may send the first request at once.
+                // The caller that started this process may send its first request immediately.
                 trial.awaitPropagation(bundle);
             }
             tried = true;

@@ -24,10 +24,10 @@ public record Scope(Set<String> only, Set<String> never) {
     }
 
     /**
-     * Leaves out the system's namespaces and those of the webhooks.
+     * Creates a scope that excludes the system namespaces and the webhooks' own.
      *
-     * @param only empty for all others
-     * @param own the namespaces in which the webhooks run, or what they need to start
+     * @param only the namespaces to include; empty for all that are not excluded
+     * @param own the namespaces in which the webhooks or their dependencies run
      */
     public static Scope of(Collection<String> only, Collection<String> own) {
         Set<String> never = new TreeSet<>(SYSTEM);

@@ -32,7 +32,10 @@ record Trial(KubernetesClient client, Configurations configurations, Probe probe
         }
     }
 
-    /** Returns when the API server has loaded the entries written so far: it has, once it sends a probe whose entry was written after them. */
+    /**
+     * Waits until the API server has loaded the webhook entries written so far, which it proves by calling a probe that
+     * was registered after them.
+     */
     void awaitPropagation(String bundle) throws InterruptedException {
         try {
             new Trial(client, configurations, probe.withNewLabel(), address).run(bundle);

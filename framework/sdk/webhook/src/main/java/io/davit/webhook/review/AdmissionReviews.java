@@ -143,7 +143,7 @@ public final class AdmissionReviews {
             } catch (Stalled e) {
                 problems.add(String.valueOf(e.getMessage()));
             } catch (Waiting e) {
-                // Nothing is wrong with the object.
+                // A method that has to wait does not make the object invalid.
                 admission.warn(String.valueOf(e.getMessage()));
             }
         }
@@ -209,7 +209,7 @@ public final class AdmissionReviews {
                 .put("reason", "Invalid")
                 .put("message", String.join("; ", problems));
         List<Matcher> causes = problems.stream().map(CAUSE::matcher).toList();
-        // With details, kubectl shows the causes alone.
+        // If a Status has details, kubectl shows only the causes.
         if (causes.stream().allMatch(Matcher::matches)) {
             ArrayNode list = status.putObject("details")
                     .put("name", request.path("name").asText())

@@ -9,7 +9,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 /** A {@code @Check} or {@code @Defaults} method of a bean. */
 record BeanMethod(Methods methods, Step step) {
 
-    /** Returns if the object is valid, and throws what the method throws. */
+    /** Returns normally if the object is valid, and otherwise throws the method's exception. */
     void check(HasMetadata object, Admission<HasMetadata> admission) throws Exception {
         methods.call(step, step.isForAdmissionOnly() ? new Object[] {object, admission} : new Object[] {object});
     }

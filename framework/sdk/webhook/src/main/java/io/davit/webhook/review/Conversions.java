@@ -49,7 +49,7 @@ public final class Conversions {
             Function<CustomResource<?, ?>, CustomResource<?, ?>> conversion) {}
 
     /** Adds a bean, for the two classes that it converts between. */
-    @SuppressWarnings("unchecked") // the classes are those of its type parameters
+    @SuppressWarnings("unchecked") // The classes are those of the bean's type parameters.
     public <S extends CustomResource<?, ?>, O extends CustomResource<?, ?>> void add(
             Conversion<S, O> bean, Class<S> stored, Class<O> other) {
         String storedVersion = HasMetadata.getApiVersion(stored);

@@ -9,7 +9,7 @@ final class UnreadableField {
 
     private UnreadableField() {}
 
-    /** Such as {@code spec.every: Text '5x' cannot be parsed to a Duration}. */
+    /** Returns a message such as {@code spec.every: Text '5x' cannot be parsed to a Duration}. */
     static String describe(JsonProcessingException problem) {
         Throwable cause = problem.getCause() == null ? problem : problem.getCause();
         String why = cause instanceof JsonProcessingException json

@@ -17,7 +17,10 @@ public record ReviewLimits(int bodyBytes, long openBytes, Duration time) {
      */
     private static final int SHARE = 8;
 
-    /** A review has two objects at most, of 3 MiB each; a page of objects to convert is larger. */
+    /**
+     * The default limits. An AdmissionReview has at most two objects of 3 MiB each, but a ConversionReview for a list
+     * page is larger.
+     */
     public static final ReviewLimits USUAL =
             new ReviewLimits(64 << 20, Runtime.getRuntime().maxMemory() / SHARE, Duration.ofSeconds(10));
 

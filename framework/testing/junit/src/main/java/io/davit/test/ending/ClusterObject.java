@@ -17,8 +17,8 @@ public final class ClusterObject {
     private ClusterObject() {}
 
     /**
-     * @param name with the namespace where it is not the run's own
-     * @param object as the server sends it
+     * @param name the object's name, with its namespace if that is not the run's own
+     * @param object the object as the API server returns it
      */
     public static Item of(String name, JsonNode object) {
         Map<String, String> fields = new TreeMap<>();

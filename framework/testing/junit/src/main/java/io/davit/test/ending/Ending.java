@@ -28,7 +28,7 @@ public record Ending(List<Item> items) {
                 .toList());
     }
 
-    /** Without what was there before the run. */
+    /** Returns the final state without the items that existed before the run. */
     public Ending without(Ending before) {
         List<Item> left = new ArrayList<>(items);
         before.items().forEach(left::remove);

@@ -25,7 +25,7 @@ public final class ExpectedEnding {
     private final Map<FieldOf, String> values;
     private final Map<FieldOf, String> others;
 
-    /** Two runs without a fault. */
+    /** Derives the expected state from two fault-free runs. */
     public ExpectedEnding(Ending first, Ending second) {
         this(first, second, List.of());
     }
@@ -39,7 +39,9 @@ public final class ExpectedEnding {
         this.others = values(labelled(second));
     }
 
-    /** @param item its label, which it has in every run */
+    /**
+     * @param item the item's label, which is the same in every run
+     */
     private record FieldOf(String item, String path) implements Comparable<FieldOf> {
 
         @Override
@@ -118,7 +120,7 @@ public final class ExpectedEnding {
         return value == null ? "nothing" : "'" + value + "'";
     }
 
-    /** Values that were equal to each other in both runs, and are no longer. */
+    /** Returns the fields that were equal to each other in both fault-free runs, but differ in this one. */
     private List<String> partings(Map<FieldOf, String> found) {
         Map<String, FieldOf> leaders = new HashMap<>();
         List<String> partings = new ArrayList<>();
@@ -140,7 +142,7 @@ public final class ExpectedEnding {
         return partings;
     }
 
-    /** Those of the first that the second lacks. */
+    /** Returns the names of the items that are in {@code of} but not in {@code without}. */
     private static List<String> names(Map<String, Item> of, Map<String, Item> without) {
         return of.entrySet().stream()
                 .filter(each -> !without.containsKey(each.getKey()))

@@ -123,7 +123,7 @@ public final class OutsideWorld {
         };
     }
 
-    /** Such as a URI, a time, an {@code AtomicInteger}. */
+    /** Returns whether the type is a simple value, such as a URI, a time or an {@code AtomicInteger}. */
     private static boolean isValue(Class<?> type) {
         return Stream.of("java.net.UR", "java.time.", "java.util.UUID", "java.util.concurrent.atomic.", "java.io.File")
                 .anyMatch(type.getName()::startsWith);

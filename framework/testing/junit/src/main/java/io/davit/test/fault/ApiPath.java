@@ -26,7 +26,7 @@ record ApiPath(String apiVersion, @Nullable String namespace, String resource, S
         }
         String apiVersion = String.join("/", words.subList(1, group));
         List<String> rest = words.subList(group, words.size());
-        // A namespace's own status and finalize are the only parts that namespaces have.
+        // A Namespace has only the subresources status and finalize.
         boolean inNamespace = rest.size() > 2
                 && rest.getFirst().equals("namespaces")
                 && !List.of("status", "finalize").contains(rest.get(2));

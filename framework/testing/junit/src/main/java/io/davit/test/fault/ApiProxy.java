@@ -90,7 +90,7 @@ public final class ApiProxy implements AutoCloseable {
 
     /**
      * @param home the run's namespace
-     * @param onDeath called once, when the plan has the process die
+     * @param onDeath called once, when the plan crashes the process
      */
     public ApiProxy(ApiServer server, String home, FaultPlan plan, Runnable onDeath) {
         this.server = server;
@@ -150,7 +150,7 @@ public final class ApiProxy implements AutoCloseable {
         return watches.haveTold(apiVersion + "/" + kind, Long.parseLong(resourceVersion));
     }
 
-    /** Whether the process behind it has died. */
+    /** Returns whether the operator process has crashed. */
     public boolean isDead() {
         return dead;
     }
@@ -259,7 +259,10 @@ public final class ApiProxy implements AutoCloseable {
                 : null;
     }
 
-    /** Not only for metadata, for an object by a field selector, or for a later page. */
+    /**
+     * Returns whether the request is for full objects, rather than for metadata only, for one object by field selector,
+     * or for a later page.
+     */
     private static boolean asksForWholeObjects(HttpExchange exchange) {
         String query = Objects.toString(exchange.getRequestURI().getQuery(), "");
         return !Objects.toString(exchange.getRequestHeaders().getFirst("Accept"), "")

@@ -34,7 +34,7 @@ public final class ApiServer implements AutoCloseable {
             return new ApiServer(
                     HttpClient.newBuilder()
                             .sslContext(SSLUtils.sslContext(operators))
-                            .executor(Runnable::run) // no handler blocks, and each change of thread costs time
+                            .executor(Runnable::run) // No handler blocks, and each thread switch costs time.
                             .build(),
                     operators,
                     administrator.getMasterUrl().toString().replaceFirst("/+$", ""),
@@ -53,7 +53,7 @@ public final class ApiServer implements AutoCloseable {
         return URI.create(url + asked.getRawPath() + (asked.getRawQuery() == null ? "" : "?" + asked.getRawQuery()));
     }
 
-    /** The header with the operators' credentials; null if a certificate is all that they have. */
+    /** Returns the operators' Authorization header, or null if they use only a client certificate. */
     @Nullable
     String authorization() {
         String token = operators.getOauthTokenProvider() != null

@@ -1,6 +1,6 @@
 package io.davit.test.fault;
 
-/** What can go wrong at a write of the operators, at a change by the test, or in a response. */
+/** The faults that can be injected at an operator's write, at a change by the test, or into a response. */
 public enum Fault {
 
     /** The process crashes and restarts before the write is sent. */
@@ -27,9 +27,9 @@ public enum Fault {
     UNREADABLE_IN_LIST("a list has an unreadable %2$s"),
     /** A watch event has an object that cannot be deserialized. */
     UNREADABLE_IN_WATCH("a watch reports an unreadable %2$s"),
-    /** What the operators created gets new UIDs and loses its owners while they are down. */
+    /** While the operators are down, their dependents get new UIDs and lose their owner references. */
     RESTORE_BEFORE("dependents are restored from a backup before %s of the test"),
-    /** The same after the last statement of the test. */
+    /** Like {@link #RESTORE_BEFORE}, after the last statement of the test. */
     RESTORE_AT_END("dependents are restored from a backup at the end of the test"),
     /** A new process sees the change and has no memory of the earlier ones. */
     RESTART_BEFORE("the operator restarts before %s of the test"),

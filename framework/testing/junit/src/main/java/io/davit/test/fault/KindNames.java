@@ -32,7 +32,10 @@ final class KindNames {
         this.ask = ask;
     }
 
-    /** {@code Secret} for {@code secrets}; the name itself where the server does not know it. */
+    /**
+     * Returns the kind of a resource, such as {@code Secret} for {@code secrets}, or the resource name if the server
+     * does not know it.
+     */
     String of(String apiVersion, String resource) {
         Map<String, String> names = known.getOrDefault(apiVersion, Map.of());
         if (!names.containsKey(resource)) {

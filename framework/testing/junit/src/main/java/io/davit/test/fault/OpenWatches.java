@@ -71,7 +71,7 @@ final class OpenWatches {
             String text = "";
             for (int size = events.read(part); size > 0 && mayPass(kind); size = events.read(part)) {
                 onEvent.run();
-                // A version may begin in one part and end in the next.
+                // A resource version may be split across two chunks.
                 text = text.substring(Math.max(0, text.length() - LONGEST_VERSION))
                         + new String(part, 0, size, StandardCharsets.ISO_8859_1);
                 tell(watch, text);

@@ -33,12 +33,15 @@ public record PlannedFault(Fault fault, Write write, int nth) {
         return List.copyOf(all);
     }
 
-    /** Names this fault on a command line. It is the same in every run and on every machine. */
+    /** Returns the ID that selects this fault on the command line. It is the same in every run and on every machine. */
     public String seed() {
         return Integer.toUnsignedString(toString().hashCode());
     }
 
-    /** {@code the operator dies after 'apply Secret login'}. Tests name the fault by this text. */
+    /**
+     * Returns the description by which tests select the fault, such as {@code the operator dies after 'apply Secret
+     * login'}.
+     */
     @Override
     public String toString() {
         return fault.at((nth == 1 ? "" : "the " + ordinal() + " ") + "'" + write + "'", write.kind());

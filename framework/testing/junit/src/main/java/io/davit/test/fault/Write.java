@@ -18,7 +18,7 @@ public record Write(
         @Nullable String namespace,
         String name) {
 
-    /** Stands for the name of the run's namespace. */
+    /** The placeholder for the run's namespace. */
     public static final String HOME = "~";
 
     static final String ANY = "*";
@@ -33,12 +33,12 @@ public record Write(
         return part.isEmpty() && (verb.equals("create") || verb.equals("apply"));
     }
 
-    /** Whether the other one is this write, in this run or in another. */
+    /** Returns whether the other write corresponds to this one, in this run or another. */
     boolean isLike(Write other) {
         return equals(other) || (name.equals(ANY) && equals(other.ofAnyName()));
     }
 
-    /** {@code apply Secret login}, {@code apply status of Schema shop}. */
+    /** Returns a description such as {@code apply Secret login} or {@code apply status of Schema shop}. */
     @Override
     public String toString() {
         String where = namespace == null || namespace.equals(HOME) ? "" : namespace + "/";

@@ -60,7 +60,7 @@ public final class ApiClient {
         return new ApiClient(requests.through(other), json, reachability);
     }
 
-    /** How an object is applied. */
+    /** The mode of a server-side apply. */
     public enum Mode {
         WRITE,
         DRY_RUN

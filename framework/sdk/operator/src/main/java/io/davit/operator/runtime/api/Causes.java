@@ -12,12 +12,12 @@ import java.util.stream.Stream;
  */
 public final class Causes {
 
-    /** A chain may have a cycle. */
+    /** Limits the traversal, because a cause chain may have a cycle. */
     private static final int MAX_DEPTH = 16;
 
     private Causes() {}
 
-    /** The messages of the chain, each once; the class name for a root cause without a message. */
+    /** Joins the distinct messages of the cause chain, using the class name for a root cause without a message. */
     public static String describe(Throwable failure) {
         List<String> messages = new ArrayList<>();
         chain(failure).forEach(each -> {

@@ -50,7 +50,7 @@ final class Durations {
         return Optional.of(text.startsWith("-") ? sum.negated() : sum);
     }
 
-    /** fabric8 knows the units, but neither signs nor fractions. */
+    /** Resolves a unit with fabric8's parser, which supports neither signs nor fractions. */
     private static Duration unit(String name) throws ParseException {
         String known = switch (name) {
             case "μs" -> "us";
@@ -68,7 +68,9 @@ final class Durations {
                 seconds.remainder(BigDecimal.ONE).movePointRight(9).longValue());
     }
 
-    /** Reads fabric8's class like a {@link Duration}: its own parser takes {@code 1.5h} for five hours. */
+    /**
+     * Deserializes fabric8's class like a {@link Duration}, because its own parser reads {@code 1.5h} as five hours.
+     */
     static final class Fabric8Reader extends JsonDeserializer<io.fabric8.kubernetes.api.model.Duration> {
         @Override
         public io.fabric8.kubernetes.api.model.Duration deserialize(JsonParser parser, DeserializationContext context)

@@ -12,7 +12,7 @@ public final class LiveMetadata {
 
     private LiveMetadata() {}
 
-    /** Empty if the object does not exist. */
+    /** Returns the object's metadata; empty if it does not exist. */
     public static Optional<ObjectMeta> of(ApiClient api, Kind<?> kind, @Nullable String namespace, String name) {
         String selector = "metadata.name=" + name.replaceAll("[\\\\,=]", "\\\\$0");
         String path = kind.path(namespace) + "?fieldSelector=" + URLEncoder.encode(selector, StandardCharsets.UTF_8);

@@ -35,7 +35,7 @@ final class ObjectDecoder<T extends HasMetadata> {
                     .build())
             .build();
 
-    /** A placeholder leaves out what is nested deeper. */
+    /** The maximum nesting depth that a placeholder retains. */
     private static final int MAX_DEPTH = 100;
 
     /** The number of invalid values that are dropped one at a time before the entire spec or status is dropped. */

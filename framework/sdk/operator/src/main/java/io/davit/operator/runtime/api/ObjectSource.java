@@ -17,7 +17,7 @@ public interface ObjectSource {
 
     <T extends HasMetadata> List<T> list(Class<T> kind);
 
-    /** One object; empty if there is none. */
+    /** Finds one object; empty if it does not exist. */
     default <T extends HasMetadata> Optional<T> find(Class<T> kind, @Nullable String namespace, String name) {
         return list(kind).stream()
                 .filter(each -> Objects.equals(each.getMetadata().getNamespace(), namespace)

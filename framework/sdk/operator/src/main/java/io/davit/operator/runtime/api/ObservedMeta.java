@@ -58,7 +58,10 @@ public final class ObservedMeta extends ObjectMeta {
         return observedGeneration;
     }
 
-    /** The {@linkplain AppliedFields digest} of the fields that the watching operator applied; 0 where it applied none. */
+    /**
+     * Returns the {@linkplain AppliedFields digest} of the fields that the watching operator applied, or 0 if it
+     * applied none.
+     */
     public long appliedDigest() {
         return appliedDigest;
     }

@@ -7,15 +7,19 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Puts a name into a request path, so that it addresses that object and nothing else.
+ * Validates and encodes a name for a request path, so that it addresses only that object.
  *
- * @see <a href="https://kubernetes.io/docs/concepts/overview/working-with-objects/names/#path-segment-names">Path segment names</a>
+ * @see <a href="https://kubernetes.io/docs/concepts/overview/working-with-objects/names/#path-segment-names">Path
+ *     segment names</a>
  */
 public final class PathSegment {
 
     private PathSegment() {}
 
-    /** Whether an object can have this name. Escaping does not help with the others: the API server decodes a path before it splits it. */
+    /**
+     * Returns whether an object can have this name. Invalid names cannot be escaped, because the API server decodes a
+     * path before splitting it.
+     */
     public static boolean isValid(@Nullable String name) {
         return name != null && !name.isEmpty() && !name.equals(".") && !name.equals("..") && name.indexOf('/') < 0;
     }

@@ -23,7 +23,7 @@ public final class Placeholders {
 
     private Placeholders() {}
 
-    /** A serialization that differs from {@code json} only for these types. */
+    /** Returns a serialization that decodes these types with placeholders, and otherwise behaves like {@code json}. */
     public static KubernetesSerialization serialization(KubernetesJson json, Set<Class<?>> types) {
         BeanDeserializerModifier modifier = new BeanDeserializerModifier() {
             @Override

@@ -183,7 +183,10 @@ public final class Applier {
         }
     }
 
-    /** Creates the replacement at once where it can: the next reconcile no longer has the old object to take values from. */
+    /**
+     * Deletes the object and, if possible, creates its replacement immediately, because the next reconciliation could
+     * not read values from the old object.
+     */
     private <T extends HasMetadata> T recreate(
             Kind<T> kind, Manifest replacement, T present, HasMetadata resource, Part part, Watched<T> watched) {
         Recreation.validate(api, kind, replacement);
@@ -197,7 +200,7 @@ public final class Applier {
         }
     }
 
-    /** Waits for an object that belongs to something else, or is about to be deleted. */
+    /** Makes the resource wait if the existing object has another owner or is being deleted. */
     private void requireUsable(HasMetadata present, HasMetadata resource, Part part, Watched<?> watched) {
         if (!marks.mayClaim(present, resource, part)) {
             String remedy = marks.resourceOf(present)

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Marks(String operator, Kind<?> resource) {
 
-    /** The label {@code <operator>/part}; empty where the resource has only one object of the kind. */
+    /** The label {@code <operator>/part}, whose value is empty if the resource has only one object of the kind. */
     public String partLabel() {
         return operator + "/part";
     }
@@ -99,10 +99,11 @@ public record Marks(String operator, Kind<?> resource) {
     }
 
     /**
-     * Whether the object must stay even if it is not desired. An unowned object without an origin predates the record of {@code keep}, so it
-     * counts as kept unless its method still exists and would have created it as it is without {@code keep}.
+     * Returns whether the object must be kept even if it is not desired. An unowned object without an origin annotation
+     * was created before {@code keep} was recorded. It counts as kept, unless its method still exists and would also
+     * have created it unowned without {@code keep}.
      *
-     * @param part of the method that returns such objects today; null if there is none
+     * @param part the settings of the method that currently returns such objects; null if there is none
      */
     public boolean isKept(HasMetadata object, @Nullable Part part) {
         if ("true".equals(annotation(object, keepAnnotation())) || (part != null && part.keep())) {
@@ -117,9 +118,10 @@ public record Marks(String operator, Kind<?> resource) {
     }
 
     /**
-     * The annotations that an object should have; a null value for one that it must not have.
+     * Returns the annotations that an object should have, with a null value for those that it must not have.
      *
-     * @param present if it exists. An owned object is not changed only to add an origin: pod templates may contain its version or checksum.
+     * @param present the existing object, if any. An owned object is not updated only to add an origin, because pod
+     *     templates may contain its version or checksum.
      */
     Map<String, @Nullable String> annotations(Key object, HasMetadata of, Part part, @Nullable HasMetadata present) {
         boolean staysAsItIs = part.isOwned()
@@ -159,7 +161,10 @@ public record Marks(String operator, Kind<?> resource) {
         return Objects.requireNonNullElse(object.getMetadata().getOwnerReferences(), List.of());
     }
 
-    /** The namespace is omitted where it is always the resource's, so that both can be restored into another one. */
+    /**
+     * Builds the origin annotation. It omits a namespace that always equals the resource's, so that both can be
+     * restored into another namespace.
+     */
     private String origin(String resourceName, Key object, boolean owned) {
         return resourceName + "/" + (owned && resource.namespaced() ? object.name() : object.toString());
     }

@@ -21,7 +21,7 @@ final class Recreation {
 
     private Recreation() {}
 
-    /** The fields that made a request invalid; empty for any other error. */
+    /** Returns the field errors of an Invalid response; empty for any other error. */
     static List<StatusCause> causes(KubernetesClientException rejection) {
         Status status = rejection.getStatus();
         return rejection.getCode() != 422 || status == null || status.getDetails() == null
@@ -31,7 +31,10 @@ final class Recreation {
                         .toList();
     }
 
-    /** Other rules for updates, such as "must not decrease", protect the object, and recreation must not bypass them. */
+    /**
+     * Returns whether the rejection is for an immutable field. Other update rules, such as "must not decrease", protect
+     * the object, so recreation must not bypass them.
+     */
     static boolean isForImmutableField(KubernetesClientException rejection) {
         return causes(rejection).stream()
                 .anyMatch(cause -> IMMUTABLE.matcher(cause.getMessage()).find());

@@ -37,7 +37,7 @@ final class StrategyChange {
                 .findFirst();
     }
 
-    /** Changes the strategy alone, so that no rollout starts with the old one. */
+    /** Patches only the strategy, so that no rollout starts with the old one. */
     static void perform(ApiClient api, HasMetadata present, String field, Manifest manifest, String operator) {
         String manager = operator + "-switch";
         String path =

@@ -38,7 +38,10 @@ final class ClusterConfigs {
         return inContext(Config.fromKubeconfig(context, kubeconfig.toFile()), context, "The kubeconfig " + kubeconfig);
     }
 
-    /** fabric8 falls back to the current context, or to the pod's service account, when it does not find the one that was asked for. */
+    /**
+     * Verifies the selected context, because fabric8 silently falls back to the current context or the pod's service
+     * account if it is missing.
+     */
     private static Config inContext(Config config, @Nullable String context, String source) {
         NamedContext chosen = config.getCurrentContext();
         if (context != null && !context.isEmpty() && (chosen == null || !context.equals(chosen.getName()))) {

@@ -21,7 +21,7 @@ final class ExitOnOutOfMemory implements SmartLifecycle, UncaughtExceptionHandle
     private static final byte[] MESSAGE =
             "Terminating due to java.lang.OutOfMemoryError\n".getBytes(StandardCharsets.US_ASCII);
 
-    /** Code that starts an application within a JVM that is not the application's own. */
+    /** The packages of test frameworks and containers, which start an application in a JVM that it does not own. */
     private static final List<String> HOSTS = List.of(
             "org.junit.",
             "org.testng.",
@@ -78,7 +78,7 @@ final class ExitOnOutOfMemory implements SmartLifecycle, UncaughtExceptionHandle
         return running;
     }
 
-    /** Before the operators start. */
+    /** Returns a phase before that of the operators. */
     @Override
     public int getPhase() {
         return 0;

@@ -157,7 +157,7 @@ public final class OperatorAutoConfiguration {
         return operators;
     }
 
-    /** With Spring Boot's health on the class path. */
+    /** Active if Spring Boot's health support is on the class path. */
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(HealthIndicator.class)
     static class HealthConfiguration {
@@ -168,7 +168,7 @@ public final class OperatorAutoConfiguration {
         }
     }
 
-    /** With Spring Boot's actuator on the class path. */
+    /** Active if Spring Boot Actuator is on the class path. */
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(ConditionalOnAvailableEndpoint.class)
     static class EndpointConfiguration {

@@ -43,8 +43,8 @@ public final class OperatorCluster implements AutoCloseable {
     private volatile boolean started;
 
     /**
-     * @param name of the cluster, where there are several
-     * @param client closed with the cluster
+     * @param name the cluster's name, if there are several
+     * @param client the client, which is closed with the cluster
      */
     public OperatorCluster(
             String name,

@@ -116,7 +116,10 @@ final class PlainReconcilers implements AutoCloseable {
         gate.shutdown();
     }
 
-    /** The SDK clones a resource before anything else, so failing here keeps a placeholder from the reconciler and its workflow. */
+    /**
+     * Rejects placeholders. java-operator-sdk clones a resource first, so failing here keeps a placeholder away from
+     * the reconciler and its workflow.
+     */
     private record ReadableOnly(KubernetesJson json, EventRecorder events) implements Cloner {
 
         @Override

@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class Heartbeat extends IdleStateHandler {
 
-    /** A frame of 8 bytes, of type 6, without flags, for no stream. */
+    /** An HTTP/2 PING frame: an 8-byte payload, type 6, no flags, and stream 0. */
     private static final byte[] PING = {0, 0, 8, 6, 0, 0, 0, 0, 0, 'd', 'a', 'v', 'i', 't', 0, 0, 0};
 
     private Heartbeat(Duration silence) {

@@ -81,7 +81,10 @@ final class RetryAfter implements Interceptor {
         return CompletableFuture.failedFuture(postponed(response.request(), delay));
     }
 
-    /** Callers that turn retries off have their own schedule; and for an eviction, 429 is the verdict of a PodDisruptionBudget. */
+    /**
+     * Returns whether to retry. Callers that disable retries have their own backoff, and a 429 for an eviction means
+     * that a PodDisruptionBudget denied it.
+     */
     private static boolean isRetried(HttpResponse<?> response, RequestTags tags) {
         RequestConfig config = tags.getTag(RequestConfig.class);
         return (response.code() == TOO_MANY_REQUESTS || response.code() >= 500)

@@ -77,7 +77,7 @@ final class ControllerLoop implements AutoCloseable {
             Duration ahead = clock.ahead();
             Controller.Next next = reconcile.reconcile(key);
             backoff.reset(key);
-            // If a test has moved the clock meanwhile, the controller may have counted from the time before.
+            // If a test has advanced the clock in the meantime, the controller may have measured from the earlier time.
             Instant end = clock.now().minus(clock.ahead().minus(ahead));
             next.after().ifPresentOrElse(time -> alarms.set(key, end.plus(time)), () -> alarms.clear(key));
         } catch (NotLeadingException e) {

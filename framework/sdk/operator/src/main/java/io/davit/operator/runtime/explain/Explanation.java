@@ -28,11 +28,11 @@ public record Explanation(
         @Nullable Instant next) {
 
     /**
-     * A write.
+     * One write of a reconciliation.
      *
-     * @param method that decided it
-     * @param verb {@code created}, {@code changed}, {@code deleted}, {@code called}
-     * @param fields the first few that differed
+     * @param method the operator method that caused it
+     * @param verb {@code created}, {@code changed}, {@code deleted} or {@code called}
+     * @param fields the first few fields that differed
      */
     public record Action(String method, String verb, String object, List<String> fields) {}
 }

@@ -49,7 +49,7 @@ public final class LeaderCalls {
         running.put(Thread.currentThread(), false);
     }
 
-    /** Whether the call was interrupted here; the interrupt does not outlast it. */
+    /** Ends the call, clears its interrupt, and returns whether this class interrupted it. */
     private synchronized boolean leave() {
         boolean interrupted = Boolean.TRUE.equals(running.remove(Thread.currentThread()));
         if (interrupted) {

@@ -19,7 +19,9 @@ public final class Gauges implements AutoCloseable {
         this.tags = telemetry.tags();
     }
 
-    /** @param tag the name of the tag that tells gauges of the same name apart */
+    /**
+     * @param tag the name of the tag that distinguishes gauges of the same name
+     */
     public <T> void add(
             String name, String description, String tag, String value, T shown, ToDoubleFunction<T> number) {
         open.add(Gauge.builder(name, shown, number)

@@ -11,7 +11,7 @@ import java.util.stream.LongStream;
 /** The metrics of one work queue. */
 public final class QueueMeters implements AutoCloseable {
 
-    /** From 10 ns to 10 s, as client-go has them. */
+    /** The histogram buckets from 10 ns to 10 s, as in client-go. */
     private static final Duration[] BUCKETS = LongStream.iterate(10, nanos -> nanos * 10)
             .limit(10)
             .mapToObj(Duration::ofNanos)

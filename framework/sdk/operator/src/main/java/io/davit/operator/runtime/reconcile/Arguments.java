@@ -81,7 +81,10 @@ final class Arguments {
         return arguments;
     }
 
-    /** False if an {@code Optional} argument is empty because its method failed or has not finished, not because there is nothing. */
+    /**
+     * Returns false if an {@code Optional} argument is empty because its method failed or has not finished, rather than
+     * because it has no result.
+     */
     boolean areKnown(Step step, Object[] arguments) {
         for (int i = 0; i < arguments.length; i++) {
             if (step.inputs().get(i) instanceof Input.Result given
@@ -144,7 +147,7 @@ final class Arguments {
         return copies(objects, input.many());
     }
 
-    /** Objects from the cache are copied. */
+    /** Copies objects from the cache, so that methods cannot modify it. */
     private Object copies(List<?> objects, Many many) {
         return container(
                 objects.stream()

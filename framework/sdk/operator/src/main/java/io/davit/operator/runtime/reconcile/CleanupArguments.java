@@ -69,7 +69,10 @@ final class CleanupArguments<P extends HasMetadata> {
         }
     }
 
-    /** Results are kept in memory, so a restart loses them. Calling the method again is safe: it must be repeatable. */
+    /**
+     * Calls an {@code @External} method again if a restart lost its cached result. This is safe because the method must
+     * be idempotent.
+     */
     private Optional<ExternalResults.Call> repeat(Step external) {
         if (external.runsInBackground()) {
             return Optional.empty();

@@ -96,7 +96,7 @@ final class DesiredObjects<P extends HasMetadata> {
         Object[] arguments = given;
         Map<Key, HasMetadata> desired = call(step, part, owner, arguments);
         if (claimAll(step, part, desired, owner) && step.takesPrevious()) {
-            // The method decided without an orphan, such as a Secret whose password it would keep.
+            // The method ran without seeing an orphaned object, such as a Secret whose password it would have kept.
             arguments = withPrevious(step, given, operator.own().of(resource, step));
             desired = call(step, part, owner, arguments);
             claimAll(step, part, desired, owner);
@@ -216,7 +216,7 @@ final class DesiredObjects<P extends HasMetadata> {
                         .forEach(object -> undesired.add(Map.entry(step.name(), object)));
             }
         }
-        // A method that has not returned may yet ask for the name of an object whose part was renamed.
+        // A method that has not returned may still want the name of an object whose part was renamed.
         operator.own()
                 .all(resource)
                 .filter(object -> operator.partOf(object) == null
@@ -268,7 +268,10 @@ final class DesiredObjects<P extends HasMetadata> {
         return shared;
     }
 
-    /** A previous result that is returned as it was given is not applied, so a change of it would be lost. */
+    /**
+     * Rejects a previous result that the method modified and returned, because it would not be applied and the change
+     * would be lost.
+     */
     private static void rejectChanged(HasMetadata object, int hash, String method) {
         if (object.hashCode() != hash) {
             throw new UnusableResult("%s changed %s, which is a shared cached object; modify a copy: %s.edit()"

@@ -27,7 +27,7 @@ public final class Methods {
     }
 
     /**
-     * @param copy makes the copy of the resource that each call gets
+     * @param copy creates the copy of the resource that each call receives
      * @param asLeader runs the methods that act outside the cluster
      */
     Methods(Class<?> type, Collection<Step> steps, Object bean, UnaryOperator<HasMetadata> copy, LeaderCalls asLeader) {

@@ -82,7 +82,10 @@ record OperatorParts<P extends HasMetadata>(
                 observations);
     }
 
-    /** The settings of the method that returns such objects; null if an earlier release created it and no method does now. */
+    /**
+     * Returns the settings of the method that returns such objects; null if an earlier release created the object and
+     * no current method does.
+     */
     @Nullable
     Part partOf(HasMetadata object) {
         return plan.steps(Role.DESIRED)
@@ -94,9 +97,9 @@ record OperatorParts<P extends HasMetadata>(
     }
 
     /**
-     * Whether the object itself proves that the operator created it for this resource, without {@code keep}.
+     * Returns whether the object's metadata proves that the operator created it for this resource without {@code keep}.
      *
-     * @param owner null if the resource is gone or garbage collection takes care of what it owns
+     * @param owner the resource; null if it is deleted, or if garbage collection will delete its dependents
      */
     boolean isDeletable(HasMetadata object, @Nullable HasMetadata owner) {
         return !object.isMarkedForDeletion()

@@ -40,7 +40,7 @@ final class Problems {
         all.add(problem);
     }
 
-    /** Adds a problem that another attempt may solve. */
+    /** Adds a problem that a retry may solve. */
     void addRetried(Problem problem) {
         retry = true;
         all.add(problem);

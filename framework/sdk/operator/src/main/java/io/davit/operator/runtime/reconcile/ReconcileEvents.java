@@ -27,7 +27,7 @@ final class ReconcileEvents {
         events.recordApart(resource, operator, EventRecorder.Type.Normal, REASON, message(explanation));
     }
 
-    /** One fact in each line. Differences are paths of fields, never their values. */
+    /** Formats an explanation with one fact per line. Differences are shown as field paths, never as values. */
     static String message(Explanation explanation) {
         List<String> lines = new ArrayList<>(List.of("Trigger: " + explanation.trigger()));
         for (Explanation.Action action : explanation.actions()) {

@@ -45,7 +45,7 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
 
     private static final Logger LOG = LoggerFactory.getLogger(RunningOperator.class);
     private static final Duration SOON = Duration.ofMillis(50);
-    /** After so many conflicts in a row, they are reported and retried with backoff. */
+    /** After this many consecutive conflicts, they are reported and retried with backoff. */
     private static final int MOST_CONFLICTS = 10;
 
     /** The work queue key for the scan for stray resources. No object has an empty name. */

@@ -46,7 +46,7 @@ public record Shared(
                 backoff);
     }
 
-    /** The operator of this bean. */
+    /** Creates the running operator for a bean. */
     public RunningOperator<?> operator(OperatorPlan plan, Object bean) {
         return new RunningOperator<>(
                 OperatorParts.of(

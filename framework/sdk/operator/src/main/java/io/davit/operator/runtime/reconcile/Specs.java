@@ -7,12 +7,14 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.CustomResource;
 import org.jspecify.annotations.Nullable;
 
-/** Gives a resource another spec without changing the shared one. */
+/** Creates copies of a resource with a different spec, leaving the cached resource unchanged. */
 public final class Specs {
 
     private Specs() {}
 
-    /** The resource as its methods see it; null if {@code @Defaults} failed, which is then among the problems. */
+    /**
+     * Returns the resource with its defaults applied; null if {@code @Defaults} failed, which is added to the problems.
+     */
     static <P extends HasMetadata> @Nullable P withDefaults(OperatorParts<P> operator, P resource, Problems problems) {
 
         Step step = operator.plan().steps(Role.DEFAULTS).findFirst().orElse(null);

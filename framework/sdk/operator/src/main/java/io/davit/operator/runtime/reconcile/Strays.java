@@ -28,7 +28,10 @@ final class Strays<P extends HasMetadata> {
                 .toList();
     }
 
-    /** Only resources that do not match a selector can have the finalizer and be unknown. */
+    /**
+     * Returns the resources with the finalizer. Only those that do not match the selector can be missing from the
+     * cache.
+     */
     private Stream<Key> finalized() {
         return operator.plan().selector().isEmpty() || !operator.plan().needsFinalizer()
                 ? Stream.empty()

@@ -15,7 +15,9 @@ final class Triggers<P extends HasMetadata> {
     private final OperatorParts<P> operator;
     private final BiConsumer<Key, String> wake;
 
-    /** @param wake gets the resource and the reason */
+    /**
+     * @param wake receives the key of the resource to enqueue, and the reason
+     */
     Triggers(OperatorParts<P> operator, BiConsumer<Key, String> wake) {
         this.operator = operator;
         this.wake = wake;

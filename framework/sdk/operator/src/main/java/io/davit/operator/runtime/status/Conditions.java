@@ -38,7 +38,7 @@ final class Conditions {
 
     private Conditions() {}
 
-    /** The reason itself if {@code metav1.Condition} allows it, otherwise its words in CamelCase. */
+    /** Returns the reason if {@code metav1.Condition} allows it, and otherwise converts it to CamelCase. */
     static String reason(@Nullable String given) {
         String reason = Objects.requireNonNullElse(given, "");
         if (reason.length() <= LONGEST_REASON && REASON.matcher(reason).matches()) {
@@ -54,9 +54,9 @@ final class Conditions {
     }
 
     /**
-     * The reported conditions in a form that the API server accepts.
+     * Returns the reported conditions in a form that the API server accepts.
      *
-     * @param rejected gets a message for each one that has to be omitted
+     * @param rejected receives a message for each condition that must be omitted
      */
     static List<Condition> repaired(List<Condition> reported, Consumer<String> rejected) {
         Set<String> types = new HashSet<>(Set.of(READY, RECONCILING, STALLED));
@@ -82,7 +82,7 @@ final class Conditions {
         return repaired;
     }
 
-    /** Never within a surrogate pair, which the server would store in another form. */
+    /** Truncates a string without splitting a surrogate pair, which the API server would alter. */
     private static String truncated(String text, int limit) {
         return text.length() <= limit
                 ? text

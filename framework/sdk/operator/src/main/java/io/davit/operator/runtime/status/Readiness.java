@@ -50,9 +50,10 @@ public final class Readiness {
     private Readiness() {}
 
     /**
-     * Why a method has to wait for the object; empty if it is ready. An object that has failed for good stalls the resource.
+     * Returns the reason why a method must wait for the object; empty if it is ready. An object that has failed
+     * permanently stalls the resource.
      *
-     * @param prefix of the message
+     * @param prefix the prefix of the message
      */
     public static Optional<Problem> problem(String method, String prefix, HasMetadata object) {
         return missing(object).map(lack -> {

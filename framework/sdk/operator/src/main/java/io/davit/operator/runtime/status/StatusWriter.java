@@ -201,7 +201,7 @@ public final class StatusWriter<P extends HasMetadata> {
         return conditions;
     }
 
-    /** The status without conditions of other managers, and without the order of the operator's own. */
+    /** Normalizes a status for comparison, ignoring other managers' conditions and the order of the operator's own. */
     private ObjectNode comparable(ObjectNode status, List<Condition> reported) {
         Set<String> ours = Stream.concat(OURS.stream(), reported.stream().map(Condition::getType))
                 .collect(Collectors.toSet());

@@ -27,14 +27,14 @@ final class UndeclaredFields {
 
     private final String plural;
 
-    /** Since when each is omitted; fields of a condition are named {@code conditions.<field>}. */
+    /** The time since which each field has been omitted. Condition fields are named {@code conditions.<field>}. */
     private final Map<String, Instant> omitted = new ConcurrentHashMap<>();
 
     UndeclaredFields(String plural) {
         this.plural = plural;
     }
 
-    /** Notes the fields that an error message of the API server names, and returns whether there are any. */
+    /** Records the fields that an API server error names, and returns whether there are any. */
     boolean learn(String rejection, Instant now) {
         List<String> fields = REJECTED.matcher(rejection)
                 .results()

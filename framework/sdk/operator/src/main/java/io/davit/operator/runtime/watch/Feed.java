@@ -46,7 +46,7 @@ final class Feed<T extends HasMetadata> implements AutoCloseable {
         listeners.add(listener);
     }
 
-    /** Adds an index, before the start. */
+    /** Adds an index. Must be called before the informer starts. */
     void index(String name, Function<T, List<String>> keys) {
         reflectors.values().forEach(reflector -> reflector.index(name, keys));
     }

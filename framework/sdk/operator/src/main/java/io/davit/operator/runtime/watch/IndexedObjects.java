@@ -20,7 +20,7 @@ final class IndexedObjects<T extends HasMetadata> {
     private final Map<Key, T> objects = new HashMap<>();
     private final Map<Place, Set<Key>> places = new HashMap<>();
 
-    /** Adds an index, before there are objects. */
+    /** Adds an index. Must be called while the store is empty. */
     synchronized void index(String name, Function<T, List<String>> indexKeys) {
         indexes.putIfAbsent(name, indexKeys);
     }

@@ -14,7 +14,7 @@ public record Key(@Nullable String namespace, String name) {
         return new Key(object.getMetadata().getNamespace(), object.getMetadata().getName());
     }
 
-    /** Reads what {@link #toString} writes. */
+    /** Parses the format of {@link #toString}. */
     public static Key parse(String text) {
         int slash = text.indexOf('/');
         return slash < 0 ? new Key(null, text) : new Key(text.substring(0, slash), text.substring(slash + 1));

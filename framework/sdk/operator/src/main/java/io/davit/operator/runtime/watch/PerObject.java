@@ -15,7 +15,7 @@ public final class PerObject {
 
     private PerObject() {}
 
-    /** The keys of an object; none if the function throws. */
+    /** Returns the keys that the function computes for an object; empty if it throws. */
     public static <T extends HasMetadata, K> Collection<K> keys(
             Function<T, ? extends Collection<K>> function, T object) {
         try {

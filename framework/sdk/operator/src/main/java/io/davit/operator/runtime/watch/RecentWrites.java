@@ -74,7 +74,7 @@ final class RecentWrites<T extends HasMetadata> {
         deleted.put(key, object.getMetadata().getUid());
     }
 
-    /** The object was not deleted after all. */
+    /** Cancels the record of a deletion that did not happen. */
     void notDeleted(HasMetadata object) {
         deleted.remove(Key.of(object));
     }

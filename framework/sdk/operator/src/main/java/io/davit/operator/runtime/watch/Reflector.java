@@ -36,7 +36,10 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
     private static final int GONE = 410;
     private static final int TOO_MANY_REQUESTS = 429;
 
-    /** After this many errors from the server in a row, the revision may be their cause. */
+    /**
+     * After this many consecutive server errors, the reflector relists, because the resource version may be their
+     * cause.
+     */
     private static final int FAILURES_BEFORE_RELIST = 2;
 
     /** The watch timeout is between one and two times this, to spread clients across API server replicas. */
@@ -61,7 +64,7 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
     private volatile @Nullable String problem = "the cache has not synced yet";
     private volatile boolean closed;
 
-    /** How many attempts in a row have failed. */
+    /** The number of consecutive failed attempts. */
     private int failures;
 
     /**
@@ -115,7 +118,10 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
         return revision;
     }
 
-    /** Lists the objects, and returns whether the cache has the same versions. True before the start. */
+    /**
+     * Lists the objects, and returns whether the cache has the same versions. Returns true if the reflector has not
+     * started.
+     */
     boolean matchesServer() {
         if (!started.isDone()) {
             return true;
@@ -128,12 +134,12 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
                 });
     }
 
-    /** Every object. */
+    /** Returns all cached objects. */
     public List<T> all() {
         return objects.all();
     }
 
-    /** The object of this name, or null. */
+    /** Returns the cached object with this key, or null. */
     public @Nullable T get(Key key) {
         return objects.get(key);
     }
@@ -146,7 +152,7 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
         return objects.size();
     }
 
-    /** Adds an index, before the start. */
+    /** Adds an index. Must be called before the reflector starts. */
     void index(String name, Function<T, List<String>> keys) {
         objects.index(name, keys);
     }

@@ -92,7 +92,7 @@ public final class Watched<T extends HasMetadata> {
                 .toList();
     }
 
-    /** The objects that have these labels, in the namespace, or in all if it is null; sorted by namespace and name. */
+    /** Returns the objects with these labels, sorted by namespace and name. A null namespace means all namespaces. */
     public List<T> labelled(@Nullable String namespace, Map<String, String> labels) {
         Optional<String> narrowest = labels.entrySet().stream()
                 .map(label -> label.getKey() + "=" + label.getValue())
@@ -105,7 +105,7 @@ public final class Watched<T extends HasMetadata> {
                 .toList();
     }
 
-    /** Every object, sorted by namespace and name. */
+    /** Returns all objects, sorted by namespace and name. */
     public List<T> all() {
         return Stream.concat(feed.all(), recent.pending())
                 .map(Key::of)
@@ -143,7 +143,7 @@ public final class Watched<T extends HasMetadata> {
         }
     }
 
-    /** Whether every own write has been reported by the watch. */
+    /** Returns whether the watch has reported all of this controller's writes. */
     public boolean isCaughtUp() {
         return recent.pending().findAny().isEmpty();
     }
