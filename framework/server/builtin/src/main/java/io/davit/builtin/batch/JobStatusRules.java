@@ -107,7 +107,11 @@ final class JobStatusRules {
             rules.invalid(completed, "error parsing completedIndexes: " + done.problem());
         }
         boolean perIndex = spec.get("backoffLimitPerIndex").isPresent();
-        if (known && perIndex && failed.isPresent() && !lost.problem().isEmpty()) {
+        if (known
+                && perIndex
+                && failed.isPresent()
+                && !lost.problem().isEmpty()
+                && !failed.same(before.get("failedIndexes"))) {
             rules.invalid(failed, "error parsing failedIndexes: " + lost.problem());
         }
         if (!completed.text().isEmpty() && !indexed) {
@@ -149,7 +153,11 @@ final class JobStatusRules {
                 condition(conditions, "cannot disable the terminal " + type + "=True condition", rules);
             }
         }
-        for (String counter : List.of("failed", "succeeded")) {
+        Field spec = job.get("spec");
+        // Scaling an Indexed Job down drops the indexes that are cut off.
+        boolean elastic = spec.get("completionMode").is("Indexed")
+                && spec.get("completions").same(spec.get("parallelism"));
+        for (String counter : elastic ? List.of("failed") : List.of("failed", "succeeded")) {
             Field now = status.get(counter);
             if (now.number() < before.get(counter).number() || now.number() < 0) {
                 rules.errors().invalid(now.path(), now.number(), "cannot decrease the " + counter + " counter");
@@ -162,7 +170,9 @@ final class JobStatusRules {
             rules.invalid(completion, "field is immutable");
         }
         Field start = status.get("startTime");
+        boolean resumed = isTrue(before, "Suspended") && hasCondition(status, "Suspended", "False");
         if (before.get("startTime").isPresent()
+                && !resumed
                 && !start.same(before.get("startTime"))
                 && !job.get("spec").get("suspend").isTrue()) {
             rules.invalid(start, "field is immutable for unsuspended job once set");
@@ -185,9 +195,13 @@ final class JobStatusRules {
     }
 
     private static boolean isTrue(Field status, String type) {
+        return hasCondition(status, type, "True");
+    }
+
+    private static boolean hasCondition(Field status, String type, String value) {
         return status.get("conditions").items().stream()
                 .anyMatch(condition -> condition.get("type").is(type)
-                        && condition.get("status").is("True"));
+                        && condition.get("status").is(value));
     }
 
     private static boolean isBefore(Field completion, Field start) {

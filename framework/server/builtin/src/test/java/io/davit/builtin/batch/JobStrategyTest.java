@@ -44,6 +44,35 @@ class JobStrategyTest {
         });
     }
 
+    @Test
+    void itsStartTimeChangesOnlyWhenItIsResumed() {
+        String suspended =
+                "{'startTime': '2020-01-01T00:00:00Z', 'conditions': [{'type': 'Suspended', 'status': 'True'}]}";
+        String resumed =
+                "{'startTime': '2020-01-02T00:00:00Z', 'conditions': [{'type': 'Suspended', 'status': 'False'}]}";
+        assertThat(rejectedStatusFields("{}", suspended, resumed)).isEmpty();
+        assertThat(rejectedStatusFields("{}", resumed, resumed.replace("02T", "03T")))
+                .containsExactly("status.startTime");
+    }
+
+    @Test
+    void onlyAnElasticIndexedJobLosesSucceededPods() {
+        String spec = "{'completionMode': '%s', 'completions': 2, 'parallelism': %d}";
+        assertThat(rejectedStatusFields(spec.formatted("Indexed", 2), "{'succeeded': 1}", "{}"))
+                .isEmpty();
+        assertThat(rejectedStatusFields(spec.formatted("Indexed", 1), "{'succeeded': 1}", "{}"))
+                .containsExactly("status.succeeded");
+        assertThat(rejectedStatusFields(spec.formatted("NonIndexed", 2), "{'succeeded': 1}", "{}"))
+                .containsExactly("status.succeeded");
+    }
+
+    private List<String> rejectedStatusFields(String spec, String before, String after) {
+        String job = "{'spec': %s, 'status': %s}";
+        FieldErrors errors = new FieldErrors();
+        strategy.validateStatus(tree(job.formatted(spec, after)), tree(job.formatted(spec, before)), errors);
+        return errors.causes().stream().map(cause -> cause.field()).toList();
+    }
+
     private List<String> problems(ObjectNode job) {
         FieldErrors errors = new FieldErrors();
         strategy.validate(job, errors);
