@@ -274,6 +274,6 @@ final class Autoscaler {
 
     private static String statusPath(HorizontalPodAutoscaler autoscaler) {
         ObjectMeta meta = autoscaler.getMetadata();
-        return Kind.of(autoscaler).path(meta.getNamespace(), meta.getName()) + "/status";
+        return Kind.of(autoscaler).path(meta.getNamespace(), meta.getName()) + "/status" + Target.AS_CONTROLLER_MANAGER;
     }
 }

@@ -20,6 +20,9 @@ import java.util.Objects;
  */
 public record Target(String path, Scale scale) {
 
+    /** The query of every write. GitOps tools ignore changes of replicas by the name of this field manager. */
+    public static final String AS_CONTROLLER_MANAGER = "?fieldManager=kube-controller-manager";
+
     private static final String JSON = "application/json";
 
     /** Finds pods and the HPAs that select them. */
@@ -92,6 +95,6 @@ public record Target(String path, Scale scale) {
     /** Updates the replica count. */
     public void scale(ApiClient api, int replicas) {
         scale.getSpec().setReplicas(replicas);
-        api.tell("PUT", path, JSON, scale);
+        api.tell("PUT", path + AS_CONTROLLER_MANAGER, JSON, scale);
     }
 }

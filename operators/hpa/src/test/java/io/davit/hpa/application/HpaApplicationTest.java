@@ -274,6 +274,15 @@ class HpaApplicationTest {
         annotate("web", "false");
         pass(PERIOD);
         assertThat(replicas("web")).isEqualTo(3);
+        assertThat(client.apps()
+                        .deployments()
+                        .withName("web")
+                        .get()
+                        .getMetadata()
+                        .getManagedFields())
+                .filteredOn(entry -> "scale".equals(entry.getSubresource()))
+                .extracting(entry -> entry.getManager())
+                .containsExactly("kube-controller-manager");
     }
 
     private static void annotate(String autoscaler, String paused) {
