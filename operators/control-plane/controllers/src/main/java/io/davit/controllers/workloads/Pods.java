@@ -23,6 +23,11 @@ public final class Pods {
         return phase(pod).equals("Succeeded") || phase(pod).equals("Failed");
     }
 
+    public static boolean isScheduled(Pod pod) {
+        return pod.getSpec().getNodeName() != null
+                && !pod.getSpec().getNodeName().isEmpty();
+    }
+
     public static boolean isReady(Pod pod) {
         return ready(pod).isPresent();
     }
@@ -30,6 +35,11 @@ public final class Pods {
     /** Since when the pod is ready; empty if it is not. */
     public static Optional<Instant> readySince(Pod pod) {
         return ready(pod).map(PodCondition::getLastTransitionTime).map(Instant::parse);
+    }
+
+    /** Since when the pod is not ready; empty if it is, or if its kubelet has not said so. */
+    public static Optional<Instant> unreadySince(Pod pod) {
+        return readiness(pod, "False").map(PodCondition::getLastTransitionTime).map(Instant::parse);
     }
 
     /** When the pod counts as available; empty while it is not ready. */
@@ -50,11 +60,15 @@ public final class Pods {
     }
 
     private static Optional<PodCondition> ready(Pod pod) {
+        return readiness(pod, "True");
+    }
+
+    private static Optional<PodCondition> readiness(Pod pod, String status) {
         return pod.getStatus() == null
                 ? Optional.empty()
                 : pod.getStatus().getConditions().stream()
                         .filter(condition ->
-                                condition.getType().equals("Ready") && "True".equals(condition.getStatus()))
+                                condition.getType().equals("Ready") && status.equals(condition.getStatus()))
                         .findFirst();
     }
 }

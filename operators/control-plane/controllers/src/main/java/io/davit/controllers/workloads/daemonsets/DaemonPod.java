@@ -1,6 +1,8 @@
 package io.davit.controllers.workloads.daemonsets;
 
 import io.davit.controllers.workloads.PodMaker;
+import io.davit.controllers.workloads.Pods;
+import io.davit.controllers.workloads.revisions.History;
 import io.davit.operator.runtime.match.Nodes;
 import io.davit.operator.runtime.match.Taints;
 import io.fabric8.kubernetes.api.model.Affinity;
@@ -15,12 +17,11 @@ import io.fabric8.kubernetes.api.model.apps.DaemonSet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The pod of a DaemonSet for one node, and on which nodes there shall be one. */
 final class DaemonPod {
-
-    static final String REVISION = "controller-revision-hash";
 
     private static final String GENERATION = "pod-template-generation";
     private static final String TEMPLATE_GENERATION = "deprecated.daemonset.template.generation";
@@ -52,7 +53,7 @@ final class DaemonPod {
         PodSpec template = set.getSpec().getTemplate().getSpec();
         return new PodBuilder(PodMaker.pod(set, set.getSpec().getTemplate()))
                 .editMetadata()
-                .addToLabels(REVISION, revision)
+                .addToLabels(History.REVISION_HASH, revision)
                 .addToLabels(GENERATION, generation(set))
                 .endMetadata()
                 .editSpec()
@@ -60,6 +61,23 @@ final class DaemonPod {
                 .withTolerations(tolerations(template))
                 .endSpec()
                 .build();
+    }
+
+    static String revision(Pod pod) {
+        return pod.getMetadata().getLabels().getOrDefault(History.REVISION_HASH, "");
+    }
+
+    /**
+     * Whether the pod has the current template. As in Kubernetes, the template's generation proves that too, whichever controller has computed the hash. The
+     * generation of a pod that is older than the DaemonSet is that of another one.
+     */
+    static boolean isUpdated(DaemonSet set, Pod pod, Set<String> currentHashes) {
+        return currentHashes.contains(revision(pod))
+                || (generation(set).equals(pod.getMetadata().getLabels().get(GENERATION))
+                        && pod.getMetadata()
+                                        .getCreationTimestamp()
+                                        .compareTo(set.getMetadata().getCreationTimestamp())
+                                >= 0);
     }
 
     private static String generation(DaemonSet set) {
@@ -88,7 +106,7 @@ final class DaemonPod {
 
     /** The node that a pod is on, or is meant for. */
     static String node(Pod pod) {
-        if (pod.getSpec().getNodeName() != null && !pod.getSpec().getNodeName().isEmpty()) {
+        if (Pods.isScheduled(pod)) {
             return pod.getSpec().getNodeName();
         }
         return Nodes.required(pod.getSpec()).orElse(List.of()).stream()

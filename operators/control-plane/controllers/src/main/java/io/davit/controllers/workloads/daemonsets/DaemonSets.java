@@ -40,6 +40,7 @@ public final class DaemonSets implements Controller {
                 set -> set.getSpec().getTemplate());
         PodMaker<DaemonSet> maker = new PodMaker<>(cluster, SOURCE, pods);
         return Writer.retrying(key -> sets.get(key)
+                .filter(set -> !set.isMarkedForDeletion())
                 .map(set -> new DaemonStep(cluster, set, nodes.all(), pods, history, maker).take())
                 .orElse(Next.change()));
     }

@@ -5,7 +5,6 @@ import static io.davit.controllers.workloads.Amounts.orZero;
 
 import io.davit.controllers.workloads.Amounts;
 import io.davit.controllers.workloads.Dependents;
-import io.davit.controllers.workloads.Owners;
 import io.davit.controllers.workloads.PodMaker;
 import io.davit.controllers.workloads.Pods;
 import io.davit.controllers.workloads.revisions.History;
@@ -19,24 +18,21 @@ import io.fabric8.kubernetes.api.model.apps.DaemonSet;
 import io.fabric8.kubernetes.api.model.apps.DaemonSetBuilder;
 import io.fabric8.kubernetes.api.model.apps.DaemonSetStatus;
 import io.fabric8.kubernetes.api.model.apps.DaemonSetStatusBuilder;
-import io.fabric8.kubernetes.api.model.apps.DaemonSetUpdateStrategy;
+import io.fabric8.kubernetes.api.model.apps.RollingUpdateDaemonSet;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.TreeSet;
+import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 
 /** One look at a DaemonSet, node by node. */
 final class DaemonStep {
 
-    private static final Comparator<Pod> OLDEST_FIRST = Comparator.comparing(
-                    (Pod pod) -> pod.getMetadata().getCreationTimestamp())
-            .thenComparing(pod -> pod.getMetadata().getName());
     private static final int MOST_AT_ONCE = 250;
 
     private final Cluster cluster;
@@ -46,6 +42,7 @@ final class DaemonStep {
     private final PodMaker<DaemonSet> maker;
     private final Instant now;
     private final History.Present revisions;
+    private final Set<String> currentHashes;
     private final List<Node> nodes;
     private List<Place> places;
     private final List<Pod> wanted = new ArrayList<>();
@@ -65,6 +62,7 @@ final class DaemonStep {
         this.maker = maker;
         this.now = cluster.now();
         this.revisions = history.of(set, orZero(status().getCollisionCount()));
+        this.currentHashes = history.currentHashes(set, revisions);
         this.nodes = nodes;
         this.places = places();
     }
@@ -72,27 +70,31 @@ final class DaemonStep {
     /**
      * A node.
      *
-     * @param pods of this set on it, the oldest first, without those that are being deleted
+     * @param present the pods of this DaemonSet on it, the oldest first, including those that are still terminating
+     * @param pods the same without the terminating ones
      */
-    private record Place(String node, boolean selected, boolean mayStay, List<Pod> pods) {}
+    private record Place(String node, boolean selected, boolean mayStay, List<Pod> present, List<Pod> pods) {}
 
     private List<Place> places() {
-        List<Pod> all = pods.of(set).stream()
-                .filter(pod -> !pods.isDeleted(pod))
-                .sorted(OLDEST_FIRST)
-                .toList();
+        Map<String, List<Pod>> byNode = pods.of(set).stream()
+                .filter(pod -> !(pods.isDeleted(pod) && Pods.hasEnded(pod)))
+                .sorted(Comparator.comparing((Pod pod) -> !Pods.isScheduled(pod))
+                        .thenComparing(pod -> pod.getMetadata().getCreationTimestamp())
+                        .thenComparing(this::isUpdated)
+                        .thenComparing(pod -> pod.getMetadata().getName()))
+                .collect(Collectors.groupingBy(DaemonPod::node));
         // The taints of an unreadable node may be missing, so its pods are neither created nor deleted.
         return nodes.stream()
                 .filter(node -> Unreadable.of(node).isEmpty())
                 .map(node -> {
                     String name = node.getMetadata().getName();
+                    List<Pod> present = byNode.getOrDefault(name, List.of());
                     return new Place(
                             name,
                             DaemonPod.belongs(set, node),
                             DaemonPod.mayStay(set, node),
-                            all.stream()
-                                    .filter(pod -> DaemonPod.node(pod).equals(name))
-                                    .toList());
+                            present,
+                            present.stream().filter(pod -> !pods.isDeleted(pod)).toList());
                 })
                 .toList();
     }
@@ -102,15 +104,14 @@ final class DaemonStep {
     }
 
     Next take() {
-        if (set.getMetadata().getDeletionTimestamp() == null) {
-            places.forEach(this::keep);
-            if (wanted.isEmpty() && unwanted.isEmpty() && isRolling()) {
-                roll();
-            }
-            maker.delete(set, unwanted.stream().limit(MOST_AT_ONCE).toList());
-            maker.create(set, wanted.stream().limit(MOST_AT_ONCE).toList());
-            places = places();
+        places.forEach(this::keep);
+        unwanted.addAll(unschedulable());
+        if (wanted.isEmpty() && unwanted.isEmpty() && isRolling()) {
+            roll();
         }
+        maker.delete(set, unwanted.stream().limit(MOST_AT_ONCE).toList());
+        maker.create(set, wanted.stream().limit(MOST_AT_ONCE).toList());
+        places = places();
         report();
         return places.stream()
                 .flatMap(place -> place.pods().stream())
@@ -119,6 +120,16 @@ final class DaemonStep {
                 .min(Comparator.naturalOrder())
                 .map(time -> Next.after(Duration.between(now, time)))
                 .orElse(Next.change());
+    }
+
+    /** Pods that wait for a node that no longer exists. The pod garbage collector deletes only those that were bound to it. */
+    private List<Pod> unschedulable() {
+        Set<String> names =
+                nodes.stream().map(node -> node.getMetadata().getName()).collect(Collectors.toSet());
+        return pods.of(set).stream()
+                .filter(pod -> !Pods.isScheduled(pod) && !pods.isDeleted(pod))
+                .filter(pod -> !DaemonPod.node(pod).isEmpty() && !names.contains(DaemonPod.node(pod)))
+                .toList();
     }
 
     private void keep(Place place) {
@@ -146,62 +157,88 @@ final class DaemonStep {
                 unwanted.add(pod);
             }
         }
-        if (place.selected() && place.pods().isEmpty()) {
-            wanted.add(DaemonPod.make(set, place.node(), hash()));
+        List<Pod> running =
+                place.pods().stream().filter(pod -> !Pods.hasEnded(pod)).toList();
+        boolean surges = maxSurge(1) > 0;
+        // Without surge two pods never run on a node: the next is created when the last has terminated.
+        if (place.selected() && (surges ? running : place.present()).isEmpty()) {
+            create(place);
         }
-        // The oldest of each revision stays: while one replaces the other there are two.
-        place.pods().stream().filter(this::isUpdated).skip(1).forEach(unwanted::add);
-        place.pods().stream().filter(pod -> !isUpdated(pod)).skip(1).forEach(unwanted::add);
+        if (!surges) {
+            running.stream().skip(1).forEach(unwanted::add);
+            return;
+        }
+        List<Pod> updated = running.stream().filter(this::isUpdated).toList();
+        List<Pod> old = running.stream().filter(pod -> !isUpdated(pod)).toList();
+        updated.stream().skip(1).forEach(unwanted::add);
+        old.stream().skip(1).forEach(unwanted::add);
+        if (!updated.isEmpty()
+                && !old.isEmpty()
+                && (!Pods.isReady(old.getFirst()) || isAvailable(updated.getFirst()))) {
+            unwanted.add(old.getFirst());
+        }
+    }
+
+    private void create(Place place) {
+        wanted.add(DaemonPod.make(set, place.node(), History.hash(revisions.update())));
     }
 
     private boolean isRolling() {
         return !"OnDelete".equals(set.getSpec().getUpdateStrategy().getType());
     }
 
-    /** Replaces pods of older revisions, as many at once as may be missing, or be there twice. */
+    private int maxSurge(int desired) {
+        RollingUpdateDaemonSet limits = set.getSpec().getUpdateStrategy().getRollingUpdate();
+        return limits == null || !isRolling() ? 0 : Amounts.share(limits.getMaxSurge(), desired, true);
+    }
+
+    private int maxUnavailable(int desired) {
+        RollingUpdateDaemonSet limits = set.getSpec().getUpdateStrategy().getRollingUpdate();
+        return Math.max(
+                Math.min(1, desired), limits == null ? 1 : Amounts.share(limits.getMaxUnavailable(), desired, true));
+    }
+
+    private int desired() {
+        return (int) places.stream().filter(Place::selected).count();
+    }
+
+    /** Replaces the pods of older revisions. An unavailable one is replaced at once, the others within the strategy's limit. */
     private void roll() {
-        List<Place> selected = places.stream().filter(Place::selected).toList();
-        DaemonSetUpdateStrategy strategy = set.getSpec().getUpdateStrategy();
-        int surge = strategy.getRollingUpdate() == null
-                ? 0
-                : Amounts.share(strategy.getRollingUpdate().getMaxSurge(), selected.size(), true);
-        int unavailable = strategy.getRollingUpdate() == null
-                ? 1
-                : Amounts.share(strategy.getRollingUpdate().getMaxUnavailable(), selected.size(), true);
-        int busy = (int) selected.stream()
-                .filter(place -> surge > 0
-                        ? place.pods().size() > 1
-                        : place.pods().stream().noneMatch(this::isAvailable))
+        List<Place> used = places.stream()
+                .filter(place -> place.selected() || !place.present().isEmpty())
+                .toList();
+        List<Place> outdated = used.stream()
+                .filter(place ->
+                        place.pods().size() == 1 && !isUpdated(place.pods().getFirst()))
+                .toList();
+        long available = used.stream()
+                .filter(place -> place.pods().stream().anyMatch(this::isAvailable))
                 .count();
-        int budget = Math.max(0, (surge > 0 ? surge : unavailable) - busy);
-        for (Place place : selected) {
-            Optional<Pod> old =
-                    place.pods().stream().filter(pod -> !isUpdated(pod)).findFirst();
-            Optional<Pod> fresh = place.pods().stream().filter(this::isUpdated).findFirst();
-            if (old.isEmpty()) {
-                continue;
+        int desired = desired();
+        if (maxSurge(desired) == 0) {
+            long budget = maxUnavailable(desired) - (used.size() - available);
+            for (Place place : outdated) {
+                if (!isAvailable(place.pods().getFirst()) || budget-- > 0) {
+                    unwanted.add(place.pods().getFirst());
+                }
             }
-            boolean works = isAvailable(old.get());
-            if (fresh.isPresent()) {
-                if (isAvailable(fresh.get()) || !works) {
-                    unwanted.add(old.get());
-                }
-            } else if (!works || budget-- > 0) {
-                if (surge > 0) {
-                    wanted.add(DaemonPod.make(set, place.node(), hash()));
-                } else {
-                    unwanted.add(old.get());
-                }
+            return;
+        }
+        long budget = maxSurge(desired)
+                - used.stream().filter(place -> place.pods().size() > 1).count();
+        long surplus = available - desired;
+        for (Place place : outdated) {
+            Pod old = place.pods().getFirst();
+            if (place.selected() && (!isAvailable(old) || budget-- > 0)) {
+                create(place);
+            } else if (!place.selected() && isAvailable(old) && surplus-- > 0) {
+                unwanted.add(old);
             }
         }
     }
 
-    private String hash() {
-        return History.hash(revisions.update());
-    }
-
     private boolean isUpdated(Pod pod) {
-        return hash().equals(pod.getMetadata().getLabels().get(DaemonPod.REVISION));
+        return DaemonPod.isUpdated(set, pod, currentHashes);
     }
 
     private boolean isAvailable(Pod pod) {
@@ -211,14 +248,14 @@ final class DaemonStep {
     }
 
     private void report() {
-        int desired = (int) places.stream().filter(Place::selected).count();
+        int desired = desired();
         int available = count(this::isAvailable);
         DaemonSetStatus status = new DaemonSetStatusBuilder(status())
                 .withObservedGeneration(set.getMetadata().getGeneration())
                 .withDesiredNumberScheduled(desired)
                 .withCurrentNumberScheduled(count(pod -> true))
                 .withNumberMisscheduled((int) places.stream()
-                        .filter(place -> !place.selected() && !place.pods().isEmpty())
+                        .filter(place -> !place.selected() && !place.present().isEmpty())
                         .count())
                 .withNumberReady(count(Pods::isReady))
                 .withUpdatedNumberScheduled(orNull(count(this::isUpdated)))
@@ -229,19 +266,28 @@ final class DaemonStep {
         if (!status.equals(set.getStatus())) {
             pods.replaceStatus(new DaemonSetBuilder(set).withStatus(status).build());
         }
-        TreeSet<String> used = new TreeSet<>();
-        Stream<String> hashes = places.stream()
-                .flatMap(place -> place.pods().stream())
-                .map(pod -> Objects.toString(pod.getMetadata().getLabels().get(DaemonPod.REVISION), ""));
-        hashes.forEach(hash -> used.add(Owners.revisionName(set, hash)));
-        history.cleanUp(
-                revisions, used, Objects.requireNonNullElse(set.getSpec().getRevisionHistoryLimit(), 10));
+        cleanUpHistory();
     }
 
-    /** The selected nodes with such a pod. */
+    /** Old revisions that still have pods are kept, and count toward the limit. */
+    private void cleanUpHistory() {
+        Set<String> hashes = places.stream()
+                .flatMap(place -> place.present().stream())
+                .map(DaemonPod::revision)
+                .collect(Collectors.toSet());
+        Set<String> used = revisions.all().stream()
+                .filter(each -> !each.equals(revisions.update()) && hashes.contains(History.hash(each)))
+                .map(each -> each.getMetadata().getName())
+                .collect(Collectors.toSet());
+        int limit = Objects.requireNonNullElse(set.getSpec().getRevisionHistoryLimit(), 10);
+        history.cleanUp(revisions, used, Math.max(0, limit - used.size()));
+    }
+
+    /** Counts the selected nodes by their oldest pod. During a surge, a node is therefore not updated until its old pod has terminated. */
     private int count(Predicate<Pod> condition) {
         return (int) places.stream()
-                .filter(place -> place.selected() && place.pods().stream().anyMatch(condition))
+                .filter(place ->
+                        place.selected() && place.present().stream().limit(1).anyMatch(condition))
                 .count();
     }
 }

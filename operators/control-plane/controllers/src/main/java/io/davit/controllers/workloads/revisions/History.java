@@ -16,6 +16,7 @@ import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.apps.ControllerRevision;
 import io.fabric8.kubernetes.api.model.apps.ControllerRevisionBuilder;
+import io.fabric8.kubernetes.api.model.apps.DaemonSet;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -28,10 +29,15 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The revisions of one kind of owner. */
 public final class History<O extends HasMetadata> {
+
+    /** On the pods of StatefulSets and DaemonSets, and on the revisions of DaemonSets. */
+    public static final String REVISION_HASH = "controller-revision-hash";
 
     private static final String HASH = "controller.kubernetes.io/hash";
     private static final String DIGITS = "456789bcdf";
@@ -69,9 +75,14 @@ public final class History<O extends HasMetadata> {
         }
     }
 
-    /** Finds or makes the revision of the owner's present template. One that was used before gets the highest number again. */
+    /**
+     * Finds or creates the revision of the owner's current template. One that was used before gets the highest number again.
+     *
+     * @param owner not a terminating one: the garbage collector would delete each new revision, and the owner would never be deleted
+     */
     public Present of(O owner, int collisions) {
         List<ControllerRevision> all = new ArrayList<>(revisions.of(owner));
+        all.replaceAll(each -> labelled(owner, each));
         all.sort(Comparator.comparing(ControllerRevision::getRevision)
                 .thenComparing(each -> each.getMetadata().getName()));
         ObjectNode data = data(owner);
@@ -95,6 +106,16 @@ public final class History<O extends HasMetadata> {
         return new Present(update, all, collisions);
     }
 
+    /** Adds the label that the DaemonSet revisions of earlier releases lack. */
+    private ControllerRevision labelled(O owner, ControllerRevision revision) {
+        if (!(owner instanceof DaemonSet) || revision.getMetadata().getLabels().containsKey(REVISION_HASH)) {
+            return revision;
+        }
+        ObjectNode metadata = JsonNodeFactory.instance.objectNode();
+        metadata.putObject("labels").put(REVISION_HASH, hash(revision));
+        return revisions.wrote(owner, writer.patchMetadata(revision, metadata));
+    }
+
     private Present create(O owner, ObjectNode data, List<ControllerRevision> all, long number, int collisions) {
         for (int taken = collisions; ; taken++) {
             ControllerRevision wanted = revision(owner, data, number, taken);
@@ -110,7 +131,11 @@ public final class History<O extends HasMetadata> {
                         Kind.of(ControllerRevision.class),
                         wanted.getMetadata().getNamespace(),
                         wanted.getMetadata().getName());
-                if (present.isPresent() && Owners.controls(owner, present.get())) {
+                // The garbage collector may have just orphaned it, or not yet deleted it with a predecessor of the
+                // owner.
+                if (present.filter(each ->
+                                Owners.controls(owner, each) || template(each).equals(template.apply(owner)))
+                        .isPresent()) {
                     all.add(present.get());
                     return new Present(present.get(), all, taken);
                 }
@@ -126,6 +151,7 @@ public final class History<O extends HasMetadata> {
                 .withName(Owners.revisionName(owner, hash))
                 .withLabels(template.apply(owner).getMetadata().getLabels())
                 .addToLabels(HASH, hash)
+                .addToLabels(owner instanceof DaemonSet ? Map.of(REVISION_HASH, hash) : Map.of())
                 .withAnnotations(annotations(owner))
                 .withOwnerReferences(Owners.reference(owner))
                 .endMetadata()
@@ -146,9 +172,20 @@ public final class History<O extends HasMetadata> {
         unused.stream().limit(Math.max(0, unused.size() - limit)).forEach(writer::delete);
     }
 
-    /** The bare hash that ends the revision's name. */
+    /** The value of {@link #REVISION_HASH} on the DaemonSet pods of a revision. */
     public static String hash(ControllerRevision revision) {
-        return revision.getMetadata().getLabels().getOrDefault(HASH, "");
+        Map<String, String> labels = revision.getMetadata().getLabels();
+        String name = revision.getMetadata().getName();
+        return labels.getOrDefault(HASH, labels.getOrDefault(REVISION_HASH, name.substring(name.lastIndexOf('-') + 1)));
+    }
+
+    /** The hashes of all revisions with the owner's current template. There are several if different controllers have each created one. */
+    public Set<String> currentHashes(O owner, Present present) {
+        return present.all().stream()
+                .filter(each -> each.equals(present.update()) || template(each).equals(template.apply(owner)))
+                .flatMap(each ->
+                        Stream.of(hash(each), each.getMetadata().getLabels().getOrDefault(REVISION_HASH, hash(each))))
+                .collect(Collectors.toSet());
     }
 
     public PodTemplateSpec template(ControllerRevision revision) {
