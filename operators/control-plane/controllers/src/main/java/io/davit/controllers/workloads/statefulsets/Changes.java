@@ -42,14 +42,12 @@ final class Changes {
     /** Creates the claims that are missing, then the pod; empty if it has to wait. */
     Optional<Pod> create(StatefulSet set, Pod pod, List<PersistentVolumeClaim> wanted) {
         String name = pod.getMetadata().getName();
-        for (PersistentVolumeClaim claim : wanted) {
-            Optional<PersistentVolumeClaim> present = claims.get(Key.of(claim));
-            if (present.isEmpty()) {
-                create(set, claim, name);
-            } else if (present.get().getMetadata().getDeletionTimestamp() != null) {
-                return Optional.empty(); // the pod would hang on a claim that goes
-            }
+        if (wanted.stream()
+                .flatMap(claim -> claims.get(Key.of(claim)).stream())
+                .anyMatch(claim -> isDoomed(set, claim, name))) {
+            return Optional.empty();
         }
+        createClaims(set, pod, wanted);
         String what = "Pod " + name;
         try {
             Pod created = pods.wrote(set, writer.create(pod));
@@ -69,10 +67,28 @@ final class Changes {
         }
     }
 
+    /** Whether the PVC is terminating, or is about to be collected with an earlier pod of this name. A new pod must not use it. */
+    private static boolean isDoomed(StatefulSet set, PersistentVolumeClaim claim, String pod) {
+        var policy = set.getSpec().getPersistentVolumeClaimRetentionPolicy();
+        return claim.getMetadata().getDeletionTimestamp() != null
+                || (policy != null
+                        && "Delete".equals(policy.getWhenScaled())
+                        && claim.getMetadata().getOwnerReferences().stream()
+                                .anyMatch(owner -> owner.getKind().equals("Pod")
+                                        && owner.getName().equals(pod)));
+    }
+
+    /** Creates those of a pod's PVCs that do not exist. */
+    void createClaims(StatefulSet set, Pod pod, List<PersistentVolumeClaim> wanted) {
+        wanted.stream()
+                .filter(claim -> claims.get(Key.of(claim)).isEmpty())
+                .forEach(claim -> create(set, claim, pod.getMetadata().getName()));
+    }
+
     private void create(StatefulSet set, PersistentVolumeClaim claim, String pod) {
         String name = claim.getMetadata().getName();
         try {
-            writer.create(claim);
+            claims.wrote(writer.create(claim));
             record(
                     set,
                     EventRecorder.Type.Normal,

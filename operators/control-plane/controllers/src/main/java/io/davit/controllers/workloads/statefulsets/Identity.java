@@ -1,6 +1,7 @@
 package io.davit.controllers.workloads.statefulsets;
 
 import io.davit.controllers.workloads.PodMaker;
+import io.davit.controllers.workloads.revisions.History;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -17,7 +18,7 @@ import java.util.stream.Collectors;
 /** What makes a pod of a StatefulSet the one that it is: number, name and claims. */
 final class Identity {
 
-    static final String REVISION = "controller-revision-hash";
+    static final String REVISION = History.REVISION_HASH;
     private static final String POD_NAME = "statefulset.kubernetes.io/pod-name";
     private static final String INDEX = "apps.kubernetes.io/pod-index";
 

@@ -7,9 +7,12 @@ import io.davit.operator.runtime.controller.Cluster;
 import io.davit.operator.runtime.controller.Controller;
 import io.davit.operator.runtime.watch.Key;
 import io.davit.operator.runtime.watch.Watched;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * Brings the pods of StatefulSets to what these say, one after the other.
@@ -34,7 +37,10 @@ public final class StatefulSets implements Controller {
                 Pod.class,
                 set -> set.getSpec().getSelector(),
                 (set, pod) -> Identity.ordinal(set, pod) >= 0);
-        Watched<PersistentVolumeClaim> claims = cluster.watch(PersistentVolumeClaim.class, claim -> null);
+        Watched<PersistentVolumeClaim> claims =
+                cluster.watchAll(PersistentVolumeClaim.class, claim -> namedIn(claim, sets));
+        // A pod of another owner, or of none, may hold the name that a StatefulSet waits for.
+        cluster.watchAll(Pod.class, pod -> namedIn(pod, sets));
         History<StatefulSet> history = new History<>(
                 cluster,
                 StatefulSet.class,
@@ -42,7 +48,22 @@ public final class StatefulSets implements Controller {
                 set -> set.getSpec().getTemplate());
         Changes changes = new Changes(cluster, pods, claims);
         return Writer.retrying(key -> sets.get(key)
+                .filter(set -> !set.isMarkedForDeletion())
                 .map(set -> new StatefulStep(cluster, set, pods.of(set), history, changes).take())
                 .orElse(Next.change()));
+    }
+
+    /** The StatefulSets whose pod or PVC could have this object's name, which is {@code [template-]set-ordinal}. */
+    private static List<Key> namedIn(HasMetadata object, Watched<StatefulSet> sets) {
+        String name = object.getMetadata().getName();
+        int end = name.lastIndexOf('-');
+        if (end < 0 || !name.chars().skip(end + 1L).allMatch(Character::isDigit)) {
+            return List.of();
+        }
+        return IntStream.range(0, end)
+                .filter(start -> start == 0 || name.charAt(start - 1) == '-')
+                .mapToObj(start -> new Key(object.getMetadata().getNamespace(), name.substring(start, end)))
+                .filter(key -> sets.get(key).isPresent())
+                .toList();
     }
 }

@@ -19,6 +19,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -55,7 +57,9 @@ final class StatefulStep {
                 .filter(pod -> Identity.ordinal(set, pod) >= 0)
                 .forEach(pod -> this.pods.put(Identity.ordinal(set, pod), pod));
         this.revisions = history.of(set, orZero(status().getCollisionCount()));
-        this.current = Objects.requireNonNullElse(status().getCurrentRevision(), update());
+        this.current = Optional.ofNullable(status().getCurrentRevision())
+                .filter(name -> revisions.named(name).isPresent())
+                .orElseGet(this::update);
     }
 
     private StatefulSetStatus status() {
@@ -67,11 +71,9 @@ final class StatefulStep {
     }
 
     Next take() {
-        if (set.getMetadata().getDeletionTimestamp() == null) {
-            keepClaims();
-            if (fill() && shrink() && isRolling()) {
-                roll();
-            }
+        keepClaims();
+        if (fill() && shrink() && isRolling()) {
+            roll();
         }
         report();
         return pods.values().stream()
@@ -103,12 +105,13 @@ final class StatefulStep {
             Pod pod = pods.get(ordinal);
             if (pod == null) {
                 create(ordinal);
-                complete = false;
+                complete &= pods.containsKey(ordinal);
             } else if (Pods.hasEnded(pod) && !changes.isDeleted(pod)) {
                 changes.delete(set, pod);
-                complete = false;
             } else if (isAvailable(pod)) {
                 continue;
+            } else if (Pods.phase(pod).equals("Pending") && !changes.isDeleted(pod)) {
+                changes.createClaims(set, pod, Identity.claims(set, ordinal));
             }
             if (isOrdered()) {
                 return false;
@@ -118,28 +121,33 @@ final class StatefulStep {
     }
 
     private void create(int ordinal) {
-        String name = ordinal < first + partition() && isRolling() ? current : update();
+        // Without a partition, pods that the rolling update has not reached keep their revision.
+        int kept = spec.getUpdateStrategy().getRollingUpdate() == null
+                ? orZero(status().getCurrentReplicas())
+                : partition();
+        String name = ordinal < first + kept && isRolling() ? current : update();
         ControllerRevision revision = revisions.named(name).orElse(revisions.update());
         Pod pod = Identity.pod(
                 set, history.template(revision), ordinal, revision.getMetadata().getName());
         changes.create(set, pod, Identity.claims(set, ordinal)).ifPresent(created -> pods.put(ordinal, created));
     }
 
-    /** Deletes pods beyond the wanted number, the highest first. */
+    /** Deletes the pods outside the range of ordinals, the highest first. In order, an unavailable one waits until all below it are available. */
     private boolean shrink() {
-        for (Pod pod : pods.descendingMap().values()) {
-            int ordinal = Identity.ordinal(set, pod);
-            if (ordinal >= first && ordinal < end) {
-                continue;
-            }
-            if (!changes.isDeleted(pod)) {
-                changes.delete(set, pod);
-            }
-            if (isOrdered()) {
-                return false;
-            }
+        List<Pod> condemned = pods.descendingMap().entrySet().stream()
+                .filter(each -> each.getKey() < first || each.getKey() >= end)
+                .map(Map.Entry::getValue)
+                .toList();
+        if (!isOrdered() || condemned.isEmpty()) {
+            condemned.stream().filter(pod -> !changes.isDeleted(pod)).forEach(pod -> changes.delete(set, pod));
+            return true;
         }
-        return true;
+        Pod highest = condemned.getFirst();
+        if (!changes.isDeleted(highest)
+                && (isAvailable(highest) || condemned.stream().skip(1).allMatch(this::isAvailable))) {
+            changes.delete(set, highest);
+        }
+        return false;
     }
 
     /** Deletes the highest pod of an older revision, if those above it are well again. */
@@ -160,8 +168,12 @@ final class StatefulStep {
     }
 
     private boolean isAvailable(Pod pod) {
-        return !changes.isDeleted(pod)
-                && Pods.phase(pod).equals("Running")
+        return !changes.isDeleted(pod) && hasBeenReady(pod);
+    }
+
+    /** Whether the pod has been ready for {@code minReadySeconds}, even if it is terminating. */
+    private boolean hasBeenReady(Pod pod) {
+        return Pods.phase(pod).equals("Running")
                 && Pods.availableFrom(pod, orZero(spec.getMinReadySeconds()))
                         .filter(time -> !time.isAfter(now))
                         .isPresent();
@@ -196,7 +208,7 @@ final class StatefulStep {
                 .withObservedGeneration(set.getMetadata().getGeneration())
                 .withReplicas(pods.size())
                 .withReadyReplicas(orNull((int) ready))
-                .withAvailableReplicas((int) count(this::isAvailable))
+                .withAvailableReplicas((int) count(this::hasBeenReady))
                 .withCurrentReplicas(orNull((int)
                         count(pod -> !changes.isDeleted(pod) && revision(pod).equals(current))))
                 .withUpdatedReplicas(orNull((int) updated))
