@@ -25,7 +25,12 @@ final class FailurePolicy {
      * @param action {@code Count}, {@code Ignore}, {@code FailIndex} or {@code FailJob}
      * @param message why the Job fails
      */
-    record Verdict(String action, String message) {}
+    record Verdict(String action, String message) {
+
+        boolean isIgnored() {
+            return action.equals("Ignore");
+        }
+    }
 
     static final Verdict COUNT = new Verdict("Count", "");
 

@@ -50,16 +50,22 @@ record JobEnd(boolean success, String reason, String message) {
     /**
      * Whether the Job is over now.
      *
-     * @param policy why the pod failure policy ends it
+     * @param failed its failed pods that still exist
+     * @param uncounted how many failures the tally does not have yet
      * @param active its pods that have not ended
      */
-    static Optional<JobEnd> of(Job job, Tally tally, Optional<String> policy, List<Pod> active, Instant now) {
+    static Optional<JobEnd> of(Job job, Tally tally, List<Pod> failed, long uncounted, List<Pod> active, Instant now) {
         JobSpec spec = job.getSpec();
+        Optional<String> policy = failed.stream()
+                .map(pod -> FailurePolicy.judge(job, pod))
+                .filter(verdict -> verdict.action().equals("FailJob"))
+                .map(FailurePolicy.Verdict::message)
+                .findFirst();
         if (policy.isPresent()) {
             return failure("PodFailurePolicy", policy.get());
         }
         int limit = Amounts.orZero(spec.getBackoffLimit());
-        if (tally.failed() > limit || restartedTooOften(spec, active, limit)) {
+        if (tally.failed() + uncounted > limit || restartedTooOften(spec, active, limit)) {
             return failure("BackoffLimitExceeded", "Job has reached the specified backoff limit");
         }
         if (deadline(job).filter(end -> !end.isAfter(now)).isPresent()) {
@@ -79,8 +85,9 @@ record JobEnd(boolean success, String reason, String message) {
         if (early.isPresent()) {
             return early;
         }
-        boolean complete =
-                completions == null ? tally.succeeded() > 0 && active.isEmpty() : tally.succeeded() >= completions;
+        boolean complete = completions == null
+                ? tally.succeeded() > 0 && (active.isEmpty() || Boolean.TRUE.equals(spec.getSuspend()))
+                : tally.succeeded() >= completions;
         return complete
                 ? Optional.of(new JobEnd(true, "CompletionsReached", "Reached expected number of succeeded pods"))
                 : Optional.empty();
@@ -93,8 +100,17 @@ record JobEnd(boolean success, String reason, String message) {
                         || job.getStatus() == null
                         || job.getStatus().getStartTime() == null
                         || Boolean.TRUE.equals(job.getSpec().getSuspend())
+                        || wasSuspended(job)
                 ? Optional.empty()
                 : Optional.of(Instant.parse(job.getStatus().getStartTime()).plusSeconds(seconds));
+    }
+
+    /** Whether the status says that the Job is suspended. A start time that it still has is obsolete. */
+    static boolean wasSuspended(Job job) {
+        return job.getStatus() != null
+                && job.getStatus().getConditions().stream()
+                        .anyMatch(each -> each.getType().equals("Suspended")
+                                && each.getStatus().equals("True"));
     }
 
     private static boolean restartedTooOften(JobSpec spec, List<Pod> active, int limit) {

@@ -1,5 +1,6 @@
 package io.davit.controllers.workloads.jobs;
 
+import io.davit.controllers.workloads.Amounts;
 import io.davit.controllers.workloads.PodMaker;
 import io.davit.controllers.workloads.Pods;
 import io.fabric8.kubernetes.api.model.Container;
@@ -14,11 +15,15 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The pods of Jobs: how they are made, numbered and read. */
 final class JobPods {
@@ -28,8 +33,16 @@ final class JobPods {
 
     private static final String INDEX = "batch.kubernetes.io/job-completion-index";
     private static final String FAILURES = "batch.kubernetes.io/job-index-failure-count";
+    private static final String IGNORED_FAILURES = "batch.kubernetes.io/job-index-ignored-failure-count";
     private static final Duration FIRST_PAUSE = Duration.ofSeconds(10);
     private static final Duration LONGEST_PAUSE = Duration.ofMinutes(10);
+
+    private static final Comparator<Pod> LEAST_ADVANCED_FIRST = Comparator.comparing(Pods::isScheduled)
+            .thenComparing(pod -> Pods.phase(pod).equals("Running"))
+            .thenComparing(Pods::isReady)
+            .thenComparing(pod -> Pods.readySince(pod).orElse(Instant.MAX), Comparator.reverseOrder())
+            .thenComparing(JobPods::restarts, Comparator.reverseOrder())
+            .thenComparing(pod -> pod.getMetadata().getCreationTimestamp(), Comparator.reverseOrder());
 
     private JobPods() {}
 
@@ -39,12 +52,15 @@ final class JobPods {
 
     static Pod make(Job job) {
         Pod pod = PodMaker.pod(job, job.getSpec().getTemplate());
-        pod.getMetadata().setFinalizers(List.of(TRACKING));
+        pod.getMetadata()
+                .setFinalizers(Stream.concat(pod.getMetadata().getFinalizers().stream(), Stream.of(TRACKING))
+                        .distinct()
+                        .toList());
         return pod;
     }
 
-    /** @param failures how many pods of this index failed before; less than 0 if they are not counted by index */
-    static Pod make(Job job, int index, int failures) {
+    /** @param replaced the failed pod of this index, whose failure counts the new one carries on */
+    static Pod make(Job job, int index, @Nullable Pod replaced) {
         String number = Integer.toString(index);
         Pod plain = make(job);
         PodBuilder pod = new PodBuilder(plain)
@@ -58,12 +74,56 @@ final class JobPods {
                 .withContainers(knowingTheirIndex(plain.getSpec().getContainers()))
                 .withInitContainers(knowingTheirIndex(plain.getSpec().getInitContainers()))
                 .endSpec();
-        return failures < 0
-                ? pod.build()
-                : pod.editMetadata()
-                        .addToAnnotations(FAILURES, Integer.toString(failures))
-                        .endMetadata()
-                        .build();
+        return pod.editMetadata()
+                .addToAnnotations(failureCounts(job, replaced))
+                .endMetadata()
+                .build();
+    }
+
+    private static Map<String, String> failureCounts(Job job, @Nullable Pod replaced) {
+        if (job.getSpec().getBackoffLimitPerIndex() == null) {
+            return Map.of();
+        }
+        if (replaced == null) {
+            return Map.of(FAILURES, "0");
+        }
+        int counted =
+                failuresBefore(replaced) + (FailurePolicy.judge(job, replaced).isIgnored() ? 0 : 1);
+        int ignored = attempt(replaced) - counted;
+        return ignored == 0
+                ? Map.of(FAILURES, Integer.toString(counted))
+                : Map.of(FAILURES, Integer.toString(counted), IGNORED_FAILURES, Integer.toString(ignored));
+    }
+
+    /** Which pod of its index this is, from 1. Only with {@code backoffLimitPerIndex}. */
+    static int attempt(Pod pod) {
+        return failuresBefore(pod) + number(pod, IGNORED_FAILURES).orElse(0) + 1;
+    }
+
+    /** The pod's index, if it is one of the Job's. */
+    static OptionalInt index(Job job, Pod pod) {
+        return number(pod, INDEX).stream()
+                .filter(index ->
+                        index >= 0 && index < Amounts.orZero(job.getSpec().getCompletions()))
+                .findFirst();
+    }
+
+    /**
+     * The active pods to delete: those of an Indexed Job whose index is out of range or has another pod, and then the least advanced ones.
+     *
+     * @param wanted how many may remain
+     */
+    static List<Pod> surplus(Job job, List<Pod> active, int wanted) {
+        List<Pod> surplus = new ArrayList<>();
+        Set<Integer> indexes = new HashSet<>();
+        int kept = 0;
+        for (Pod pod : active.stream().sorted(LEAST_ADVANCED_FIRST.reversed()).toList()) {
+            boolean valid = !isIndexed(job) || index(job, pod).stream().anyMatch(indexes::add);
+            if (!valid || kept++ >= wanted) {
+                surplus.add(pod);
+            }
+        }
+        return surplus;
     }
 
     private static List<Container> knowingTheirIndex(List<Container> containers) {
@@ -85,10 +145,6 @@ final class JobPods {
         List<EnvVar> all = new ArrayList<>(container.getEnv());
         all.add(index);
         return container.edit().withEnv(all).build();
-    }
-
-    static OptionalInt index(Pod pod) {
-        return number(pod, INDEX);
     }
 
     static int failuresBefore(Pod pod) {
@@ -132,7 +188,8 @@ final class JobPods {
                 .filter(Objects::nonNull)
                 .map(Instant::parse)
                 .max(Comparator.naturalOrder());
-        return last.orElseGet(() -> Instant.parse(pod.getMetadata().getCreationTimestamp()));
+        return last.or(() -> Pods.unreadySince(pod))
+                .orElseGet(() -> Instant.parse(pod.getMetadata().getCreationTimestamp()));
     }
 
     /** When the next pod may start: after failures later each time, until one succeeds. */
@@ -144,10 +201,12 @@ final class JobPods {
         long failures = ended.stream()
                 .takeWhile(pod -> Pods.phase(pod).equals("Failed"))
                 .count();
-        if (failures == 0) {
-            return Instant.MIN;
-        }
+        return failures == 0 ? Instant.MIN : afterBackoff(ended.getFirst(), failures);
+    }
+
+    /** When the backoff ends that this pod's failure has begun. */
+    static Instant afterBackoff(Pod failed, long failures) {
         Duration pause = FIRST_PAUSE.multipliedBy(1L << Math.min(failures - 1, 10));
-        return ended(ended.getFirst()).plus(pause.compareTo(LONGEST_PAUSE) > 0 ? LONGEST_PAUSE : pause);
+        return ended(failed).plus(pause.compareTo(LONGEST_PAUSE) > 0 ? LONGEST_PAUSE : pause);
     }
 }

@@ -23,12 +23,17 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One look at a Job: counts the pods that have ended, starts or stops others, and says how it goes. */
@@ -48,7 +53,10 @@ final class JobStep {
 
     private Job job;
     private Optional<JobEnd> end;
-    private Optional<String> policy = Optional.empty();
+
+    /** With {@code backoffLimitPerIndex}: the failed pod of each index that keeps its finalizer until a new pod carries on its failure count. */
+    private final Map<Integer, Pod> awaitingReplacement = new HashMap<>();
+
     private Optional<Instant> next = Optional.empty();
 
     JobStep(Cluster cluster, Job job, Dependents<Job, Pod> pods, PodMaker<Job> maker, Release release) {
@@ -59,28 +67,22 @@ final class JobStep {
         this.release = release;
         this.now = cluster.now();
         this.conditions = new ArrayList<>(status().getConditions());
-        this.tally = new Tally(status(), JobPods.isIndexed(job));
+        this.tally = new Tally(job, status());
         this.suspended = Boolean.TRUE.equals(job.getSpec().getSuspend());
         this.end = JobEnd.said(job);
     }
 
     Next take() {
         List<Pod> all = pods.of(job);
-        if (isFinished()) {
+        if (isFinished() || job.getMetadata().getDeletionTimestamp() != null) {
             all.forEach(release::letGo);
             return Next.change();
         }
-        if (job.getMetadata().getDeletionTimestamp() != null) {
-            all.stream().filter(this::isOver).forEach(release::letGo);
-            return Next.change();
-        }
-        count(all);
         List<Pod> active = active(all);
-        if (end.isEmpty()) {
-            end = JobEnd.of(job, tally, policy, active, now);
-            end.ifPresent(said -> conditions.add(condition(said.target(), "True", said.reason(), said.message())));
-        }
-        if (end.isPresent()) {
+        count(all, active);
+        if (end.filter(JobEnd::success).isPresent()) {
+            dismiss(active);
+        } else if (end.isPresent()) {
             maker.delete(job, active);
         } else if (suspended) {
             dismiss(active);
@@ -88,7 +90,8 @@ final class JobStep {
             keepRunning(all, active);
         }
         report();
-        return next.or(() -> JobEnd.deadline(job))
+        return Stream.concat(next.stream(), JobEnd.deadline(job).filter(time -> end.isEmpty()).stream())
+                .min(Comparator.naturalOrder())
                 .map(time -> Next.after(Duration.between(now, time)))
                 .orElse(Next.change());
     }
@@ -103,52 +106,101 @@ final class JobStep {
                         && (each.getType().equals("Complete") || each.getType().equals("Failed")));
     }
 
-    /** Notes pods that have ended, lets them go, and counts them: in this order, so that none is lost or counted twice. */
-    private void count(List<Pod> all) {
+    /**
+     * Records finished pods and whether they end the Job, removes their finalizers, and counts them. In this order none is lost or counted twice.
+     */
+    private void count(List<Pod> all, List<Pod> active) {
         List<Pod> held = all.stream().filter(release::isHeld).toList();
         tally.settle(uids(held));
-        List<Pod> over = held.stream().filter(this::isOver).limit(MOST_AT_ONCE).toList();
+        List<Pod> over = held.stream()
+                .filter(pod -> end.isPresent()
+                        ? Pods.hasEnded(pod) || pods.isDeleted(pod)
+                        : Pods.hasEnded(pod) || isFailed(pod))
+                .limit(MOST_AT_ONCE)
+                .collect(Collectors.toCollection(ArrayList::new));
+        over.forEach(this::noteIndex);
+        if (end.isEmpty() && job.getSpec().getBackoffLimitPerIndex() != null) {
+            findAwaitingReplacement(held, active);
+            over.removeAll(awaitingReplacement.values());
+        }
+        over.stream().filter(pod -> !tally.isNoted(pod.getMetadata().getUid())).forEach(this::note);
+        if (end.isEmpty()) {
+            long uncounted = awaitingReplacement.values().stream()
+                    .filter(pod -> !FailurePolicy.judge(job, pod).isIgnored())
+                    .count();
+            end = JobEnd.of(job, tally, all.stream().filter(this::isFailed).toList(), uncounted, active, now);
+            end.ifPresent(said -> conditions.add(condition(said.target(), "True", said.reason(), said.message())));
+        }
         if (over.isEmpty()) {
             return;
         }
-        over.stream().filter(pod -> !tally.isNoted(pod.getMetadata().getUid())).forEach(this::note);
-        write(new JobStatusBuilder(tally.on(status())).build());
+        write(new JobStatusBuilder(tally.on(status()))
+                .withConditions(conditions)
+                .build());
         over.forEach(release::letGo);
         Set<String> left = uids(held);
         left.removeAll(uids(over));
         tally.settle(left);
     }
 
-    private void note(Pod pod) {
-        String uid = pod.getMetadata().getUid();
-        if (Pods.phase(pod).equals("Succeeded")) {
-            if (JobPods.isIndexed(job)) {
-                JobPods.index(pod).stream()
-                        .filter(index -> index < orZero(job.getSpec().getCompletions()))
-                        .forEach(tally.completedIndexes()::add);
-            } else {
-                tally.noteSuccess(uid);
-            }
+    private void noteIndex(Pod pod) {
+        OptionalInt index = JobPods.isIndexed(job) ? JobPods.index(job, pod) : OptionalInt.empty();
+        if (index.isEmpty() || isSettled(index.getAsInt())) {
             return;
         }
-        FailurePolicy.Verdict verdict = FailurePolicy.judge(job, pod);
-        if (verdict.action().equals("FailJob")) {
-            policy = policy.or(() -> Optional.of(verdict.message()));
-        }
-        if (!verdict.action().equals("Ignore")) {
-            tally.noteFailure(uid);
-            Integer limit = job.getSpec().getBackoffLimitPerIndex();
-            if (limit != null && (verdict.action().equals("FailIndex") || JobPods.failuresBefore(pod) >= limit)) {
-                JobPods.index(pod).ifPresent(tally.failedIndexes()::add);
+        Integer limit = job.getSpec().getBackoffLimitPerIndex();
+        if (Pods.phase(pod).equals("Succeeded")) {
+            tally.completedIndexes().add(index.getAsInt());
+        } else if (limit != null && end.isEmpty()) {
+            FailurePolicy.Verdict verdict = FailurePolicy.judge(job, pod);
+            if (verdict.action().equals("FailIndex")
+                    || (!verdict.isIgnored() && JobPods.failuresBefore(pod) >= limit)) {
+                tally.failedIndexes().add(index.getAsInt());
             }
         }
     }
 
-    /** Whether the pod counts: it has ended, or will, and nobody waits for it. */
-    private boolean isOver(Pod pod) {
-        return Pods.hasEnded(pod)
-                || (pods.isDeleted(pod)
-                        && (end.isPresent() || !"Failed".equals(job.getSpec().getPodReplacementPolicy())));
+    private boolean isSettled(int index) {
+        return tally.completedIndexes().contains(index) || tally.failedIndexes().contains(index);
+    }
+
+    private void findAwaitingReplacement(List<Pod> held, List<Pod> active) {
+        Set<Integer> running = indexes(active);
+        held.stream()
+                .filter(pod -> isFailed(pod) && !tally.isNoted(pod.getMetadata().getUid()))
+                .sorted(Comparator.comparingInt(JobPods::attempt))
+                .forEach(pod -> JobPods.index(job, pod).stream()
+                        .filter(index -> !isSettled(index) && !running.contains(index))
+                        .forEach(index -> awaitingReplacement.put(index, pod)));
+    }
+
+    private Set<Integer> indexes(List<Pod> some) {
+        return some.stream()
+                .flatMap(pod -> JobPods.index(job, pod).stream().boxed())
+                .collect(Collectors.toSet());
+    }
+
+    private void note(Pod pod) {
+        String uid = pod.getMetadata().getUid();
+        boolean indexed = JobPods.isIndexed(job);
+        if (Pods.phase(pod).equals("Succeeded")) {
+            if (!indexed) {
+                tally.noteSuccess(uid);
+            }
+        } else if ((isFailed(pod) || end.filter(JobEnd::success).isEmpty())
+                && (!indexed || JobPods.index(job, pod).isPresent())
+                && !FailurePolicy.judge(job, pod).isIgnored()) {
+            tally.noteFailure(uid);
+        }
+    }
+
+    /** A terminating pod counts as failed, unless the replacement policy waits for its final phase. */
+    private boolean isFailed(Pod pod) {
+        return Pods.hasEnded(pod) ? Pods.phase(pod).equals("Failed") : pods.isDeleted(pod) && !waitsForTermination();
+    }
+
+    private boolean waitsForTermination() {
+        return "Failed".equals(job.getSpec().getPodReplacementPolicy());
     }
 
     private List<Pod> active(List<Pod> all) {
@@ -157,10 +209,10 @@ final class JobStep {
                 .toList();
     }
 
-    private int terminating(List<Pod> all) {
-        return (int) all.stream()
+    private List<Pod> terminating(List<Pod> all) {
+        return all.stream()
                 .filter(pod -> !Pods.hasEnded(pod) && pods.isDeleted(pod))
-                .count();
+                .toList();
     }
 
     /** Deletes pods that are not wanted now. Let go first, they do not count as failed. */
@@ -170,21 +222,28 @@ final class JobStep {
     }
 
     private void keepRunning(List<Pod> all, List<Pod> active) {
-        int occupied = "Failed".equals(job.getSpec().getPodReplacementPolicy()) ? terminating(all) : 0;
-        int missing = wanted(active.size()) - active.size() - occupied;
-        if (missing < 0) {
-            dismiss(active.stream()
-                    .sorted(Comparator.comparing(Pods::isReady))
-                    .limit(Math.min(active.size(), -missing))
-                    .toList());
-        } else if (missing > 0) {
-            Instant start = JobPods.mayStart(all);
-            if (start.isAfter(now)) {
-                next = Optional.of(start);
-            } else {
-                maker.create(job, make(all, Math.min(missing, MOST_AT_ONCE)));
-            }
+        int wanted = wanted(active.size());
+        List<Pod> surplus = JobPods.surplus(job, active, wanted);
+        if (!surplus.isEmpty()) {
+            dismiss(surplus.stream().limit(MOST_AT_ONCE).toList());
+            return;
         }
+        List<Pod> present = new ArrayList<>(active);
+        if (waitsForTermination()) {
+            present.addAll(terminating(all));
+        }
+        int missing = Math.min(wanted - present.size(), MOST_AT_ONCE);
+        if (missing > 0 && (job.getSpec().getBackoffLimitPerIndex() != null || isDue(JobPods.mayStart(all)))) {
+            maker.create(job, make(present, missing));
+        }
+    }
+
+    /** Whether a backoff is over. If not, the Job is requeued for its end. */
+    private boolean isDue(Instant time) {
+        if (time.isAfter(now) && next.filter(earlier -> earlier.isBefore(time)).isEmpty()) {
+            next = Optional.of(time);
+        }
+        return !time.isAfter(now);
     }
 
     /** How many pods shall run at once. */
@@ -192,47 +251,36 @@ final class JobStep {
         JobSpec spec = job.getSpec();
         int parallelism = orZero(spec.getParallelism());
         if (spec.getCompletions() == null) {
-            return tally.succeeded() > 0 ? Math.min(active, parallelism) : parallelism;
+            return tally.succeeded() > 0 ? active : parallelism;
         }
-        return Math.min(
-                parallelism,
-                spec.getCompletions()
-                        - tally.succeeded()
-                        - tally.failedIndexes().size());
+        return Math.min(parallelism, spec.getCompletions() - tally.succeeded());
     }
 
-    private List<Pod> make(List<Pod> all, int count) {
+    private List<Pod> make(List<Pod> present, int count) {
         if (!JobPods.isIndexed(job)) {
             return Collections.nCopies(count, JobPods.make(job));
         }
-        Set<Integer> taken = new TreeSet<>(tally.completedIndexes());
-        taken.addAll(tally.failedIndexes());
-        active(all).forEach(pod -> JobPods.index(pod).ifPresent(taken::add));
-        List<Pod> made = new ArrayList<>();
-        for (int index = 0; index < orZero(job.getSpec().getCompletions()) && made.size() < count; index++) {
-            if (!taken.contains(index)) {
-                made.add(JobPods.make(job, index, failures(all, index)));
-            }
-        }
-        return made;
-    }
-
-    private int failures(List<Pod> all, int index) {
-        return job.getSpec().getBackoffLimitPerIndex() == null
-                ? -1
-                : all.stream()
-                        .filter(pod -> Pods.phase(pod).equals("Failed")
-                                && JobPods.index(pod).orElse(-1) == index)
-                        .mapToInt(pod -> JobPods.failuresBefore(pod) + 1)
-                        .max()
-                        .orElse(0);
+        Set<Integer> taken = indexes(present);
+        return IntStream.range(0, orZero(job.getSpec().getCompletions()))
+                .filter(index -> !isSettled(index) && !taken.contains(index))
+                .limit(count)
+                .filter(index -> {
+                    Pod failed = awaitingReplacement.get(index);
+                    return failed == null || isDue(JobPods.afterBackoff(failed, JobPods.attempt(failed)));
+                })
+                .mapToObj(index -> JobPods.make(job, index, awaitingReplacement.get(index)))
+                .toList();
     }
 
     private void report() {
         List<Pod> all = pods.of(job);
         List<Pod> active = active(all);
-        int terminating = terminating(all);
-        boolean over = end.isPresent() && active.isEmpty() && terminating == 0 && tally.isSettled();
+        int terminating = terminating(all).size();
+        boolean over = end.isPresent()
+                && active.isEmpty()
+                && terminating == 0
+                && tally.isSettled()
+                && all.stream().noneMatch(release::isHeld);
         if (over) {
             end.ifPresent(said -> conditions.add(condition(said.last(), "True", said.reason(), said.message())));
         } else if (end.isEmpty()) {
@@ -266,15 +314,15 @@ final class JobStep {
         if (suspended && end.isEmpty()) {
             return null;
         }
-        return Objects.requireNonNullElseGet(status().getStartTime(), this::time);
+        boolean resumed = end.isEmpty() && JobEnd.wasSuspended(job);
+        return resumed ? time() : Objects.requireNonNullElseGet(status().getStartTime(), this::time);
     }
 
     private void suspend() {
         Optional<JobCondition> said = conditions.stream()
                 .filter(each -> each.getType().equals(SUSPENDED))
                 .findFirst();
-        boolean before = said.filter(each -> each.getStatus().equals("True")).isPresent();
-        if (before == suspended) {
+        if (JobEnd.wasSuspended(job) == suspended) {
             return;
         }
         said.ifPresent(conditions::remove);

@@ -8,9 +8,9 @@ import io.davit.operator.runtime.controller.Cluster;
 import io.davit.operator.runtime.controller.Controller;
 import io.davit.operator.runtime.watch.Key;
 import io.davit.operator.runtime.watch.Watched;
+import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -21,6 +21,9 @@ import java.util.Optional;
 public final class Jobs implements Controller {
 
     static final String NAME = "job-controller";
+    /** Stands for the Job of pods that have no controller. It is not a valid name. */
+    private static final String NO_JOB = "-";
+
     private static final String HELD = "held for a job";
 
     @Override
@@ -33,27 +36,36 @@ public final class Jobs implements Controller {
         Watched<Job> jobs = cluster.watch(Job.class, Key::of);
         Dependents<Job, Pod> pods = new Dependents<>(
                 cluster, Job.class, Pod.class, job -> job.getSpec().getSelector());
-        Watched<Pod> held = cluster.indexed(Pod.class, HELD, Jobs::holder);
+        Watched<Pod> held = cluster.indexed(
+                Pod.class, HELD, pod -> holder(pod).map(Key::toString).stream().toList());
+        cluster.watch(Pod.class, pod -> holder(pod).orElse(null));
         Release release = new Release(cluster, held);
         PodMaker<Job> maker = new PodMaker<>(cluster, NAME, pods);
         return Writer.retrying(key -> {
             Optional<Job> job = jobs.get(key);
-            if (job.isEmpty()) {
-                held.find(HELD, key.toString()).forEach(release::letGo);
-                return Next.change();
-            }
-            return isOwn(job.get()) ? new JobStep(cluster, job.get(), pods, maker, release).take() : Next.change();
+            held.find(HELD, key.toString()).stream()
+                    .filter(pod ->
+                            job.filter(owner -> Owners.controls(owner, pod)).isEmpty())
+                    .forEach(release::letGo);
+            return job.filter(Jobs::isOwn)
+                    .map(own -> new JobStep(cluster, own, pods, maker, release).take())
+                    .orElse(Next.change());
         });
     }
 
-    /** The key of the Job that a pod waits for to be counted. */
-    private static List<String> holder(Pod pod) {
-        return JobPods.isTracked(pod)
-                ? Owners.controllerOf(pod)
-                        .map(owner -> new Key(pod.getMetadata().getNamespace(), owner.getName()).toString())
-                        .stream()
-                        .toList()
-                : List.of();
+    /** The key under which the tracking finalizer of a pod is removed; empty if it has none, or if its controller is not a Job. */
+    private static Optional<Key> holder(Pod pod) {
+        if (!JobPods.isTracked(pod)) {
+            return Optional.empty();
+        }
+        String namespace = pod.getMetadata().getNamespace();
+        Optional<OwnerReference> controller = Owners.controllerOf(pod);
+        return controller.isEmpty()
+                ? Optional.of(new Key(namespace, NO_JOB))
+                : controller
+                        .filter(owner -> owner.getKind().equals("Job")
+                                && owner.getApiVersion().equals("batch/v1"))
+                        .map(owner -> new Key(namespace, owner.getName()));
     }
 
     private static boolean isOwn(Job job) {

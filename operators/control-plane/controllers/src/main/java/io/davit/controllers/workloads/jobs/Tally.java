@@ -3,6 +3,7 @@ package io.davit.controllers.workloads.jobs;
 import static io.davit.controllers.workloads.Amounts.orNull;
 import static io.davit.controllers.workloads.Amounts.orZero;
 
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.batch.v1.JobStatus;
 import io.fabric8.kubernetes.api.model.batch.v1.JobStatusBuilder;
 import io.fabric8.kubernetes.api.model.batch.v1.UncountedTerminatedPods;
@@ -20,6 +21,7 @@ import java.util.Set;
 final class Tally {
 
     private final boolean indexed;
+    private final boolean perIndex;
     private int succeeded;
     private int failed;
     private final Set<String> newlySucceeded = new LinkedHashSet<>();
@@ -27,12 +29,17 @@ final class Tally {
     private final NavigableSet<Integer> completedIndexes;
     private final NavigableSet<Integer> failedIndexes;
 
-    Tally(JobStatus status, boolean indexed) {
-        this.indexed = indexed;
+    /** Indexes beyond {@code completions} are dropped: an Indexed Job may have been scaled down. */
+    Tally(Job job, JobStatus status) {
+        this.indexed = JobPods.isIndexed(job);
+        this.perIndex = job.getSpec().getBackoffLimitPerIndex() != null;
         this.succeeded = orZero(status.getSucceeded());
         this.failed = orZero(status.getFailed());
         this.completedIndexes = Indexes.parse(status.getCompletedIndexes());
         this.failedIndexes = Indexes.parse(status.getFailedIndexes());
+        int completions = orZero(job.getSpec().getCompletions());
+        completedIndexes.tailSet(completions).clear();
+        failedIndexes.tailSet(completions).clear();
         if (status.getUncountedTerminatedPods() != null) {
             newlySucceeded.addAll(status.getUncountedTerminatedPods().getSucceeded());
             newlyFailed.addAll(status.getUncountedTerminatedPods().getFailed());
@@ -85,7 +92,7 @@ final class Tally {
                 .withSucceeded(orNull(indexed ? completedIndexes.size() : succeeded))
                 .withFailed(orNull(failed))
                 .withCompletedIndexes(completedIndexes.isEmpty() ? null : Indexes.format(completedIndexes))
-                .withFailedIndexes(failedIndexes.isEmpty() ? null : Indexes.format(failedIndexes))
+                .withFailedIndexes(perIndex ? Indexes.format(failedIndexes) : null)
                 .withUncountedTerminatedPods(
                         new UncountedTerminatedPods(List.copyOf(newlyFailed), List.copyOf(newlySucceeded)))
                 .build();
