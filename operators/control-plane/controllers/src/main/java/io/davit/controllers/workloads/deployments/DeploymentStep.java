@@ -99,7 +99,7 @@ final class DeploymentStep {
             return Next.change();
         }
         DeploymentStatus status = report.judge(rollout, current, all());
-        if (report.isComplete(status)) {
+        if (current != null && report.isComplete(status)) {
             cleanUp();
         }
         write(status);

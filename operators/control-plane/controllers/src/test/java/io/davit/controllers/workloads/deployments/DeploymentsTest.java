@@ -1,0 +1,57 @@
+package io.davit.controllers.workloads.deployments;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.davit.controllers.workloads.WorkloadFixture;
+import io.davit.controllers.workloads.replicas.Replicas;
+import io.davit.test.DavitExtension;
+import io.davit.test.RunningDavit;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+@ExtendWith(DavitExtension.class)
+class DeploymentsTest {
+
+    private WorkloadFixture cluster;
+
+    @BeforeEach
+    void createNamespace(RunningDavit davit) {
+        cluster = new WorkloadFixture(davit);
+    }
+
+    @AfterEach
+    void stopControllers() {
+        cluster.close();
+    }
+
+    @Test
+    void recreateKeepsTheOldReplicaSetUntilItsPodsHaveTerminated() {
+        HasMetadata deployment = cluster.create("""
+                {apiVersion: apps/v1, kind: Deployment, metadata: {name: web},
+                 spec: {strategy: {type: Recreate}, revisionHistoryLimit: 0, selector: {matchLabels: {app: web}},
+                  template: {metadata: {labels: {app: web}}, spec: {nodeName: node, containers: [{name: app, image: one}]}}}}
+                """);
+        cluster.start(new Deployments(), Replicas.ofReplicaSets());
+        Pod pod = cluster.awaitActivePods(1).getFirst();
+        String old = cluster.only(ReplicaSet.class).getMetadata().getName();
+
+        cluster.patch(deployment, "{spec: {replicas: 0, template: {spec: {containers: [{name: app, image: two}]}}}}");
+        cluster.eventually(
+                () -> assertThat(cluster.only(Deployment.class).getStatus().getTerminatingReplicas())
+                        .isOne());
+        assertThat(cluster.list(ReplicaSet.class))
+                .extracting(set -> set.getMetadata().getName())
+                .containsExactly(old);
+
+        cluster.remove(pod);
+        cluster.eventually(() -> assertThat(cluster.list(ReplicaSet.class))
+                .singleElement()
+                .matches(set -> !set.getMetadata().getName().equals(old)));
+    }
+}
