@@ -11,19 +11,21 @@ import io.fabric8.kubernetes.api.model.EndpointAddressBuilder;
 import io.fabric8.kubernetes.api.model.EndpointPort;
 import io.fabric8.kubernetes.api.model.EndpointPortBuilder;
 import io.fabric8.kubernetes.api.model.EndpointSubset;
-import io.fabric8.kubernetes.api.model.EndpointSubsetBuilder;
 import io.fabric8.kubernetes.api.model.Endpoints;
 import io.fabric8.kubernetes.api.model.EndpointsBuilder;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -109,33 +111,18 @@ public final class EndpointsOfServices implements Controller {
                 families != null && !families.isEmpty() && families.getFirst().equals("IPv6");
         List<Backend> shown = backends.stream()
                 .filter(backend -> backend.address(six).isPresent() && (!backend.terminating() || backend.published()))
+                .filter(backend -> !backend.ports().isEmpty()
+                        || service.getSpec().getPorts().isEmpty())
                 .toList();
         List<Backend> fitting = Stream.concat(
                         shown.stream().filter(Backend::ready), shown.stream().filter(backend -> !backend.ready()))
                 .limit(MOST)
                 .toList();
-        Map<List<Backend.Port>, EndpointSubsetBuilder> subsets = new LinkedHashMap<>();
-        for (Backend backend : fitting) {
-            EndpointSubsetBuilder subset = subsets.computeIfAbsent(
-                    backend.ports(),
-                    ports -> new EndpointSubsetBuilder()
-                            .withPorts(ports.stream()
-                                    .map(EndpointsOfServices::port)
-                                    .toList()));
-            EndpointAddress address = address(service, backend, six);
-            if (backend.ready()) {
-                subset.addToAddresses(address);
-            } else {
-                subset.addToNotReadyAddresses(address);
-            }
-        }
         Map<String, String> annotations = new TreeMap<>();
         annotations.put(TIME, now.truncatedTo(ChronoUnit.SECONDS).toString());
         if (fitting.size() < shown.size()) {
             annotations.put(CAPACITY, "truncated");
         }
-        List<EndpointSubset> built =
-                subsets.values().stream().map(EndpointSubsetBuilder::build).toList();
         return new EndpointsBuilder()
                 .withNewMetadata()
                 .withNamespace(service.getMetadata().getNamespace())
@@ -143,8 +130,35 @@ public final class EndpointsOfServices implements Controller {
                 .withLabels(labels(service))
                 .withAnnotations(annotations)
                 .endMetadata()
-                .withSubsets(built)
+                .withSubsets(subsets(service, fitting, six))
                 .build();
+    }
+
+    /** One subset for all ports that have the same pods. */
+    private static List<EndpointSubset> subsets(Service service, List<Backend> backends, boolean six) {
+        Map<List<Integer>, List<EndpointPort>> portsByBackends = new LinkedHashMap<>();
+        Map<Backend.Port, List<Integer>> backendsByPort = new LinkedHashMap<>();
+        for (int i = 0; i < backends.size(); i++) {
+            for (Backend.Port port : backends.get(i).ports()) {
+                backendsByPort.computeIfAbsent(port, any -> new ArrayList<>()).add(i);
+            }
+        }
+        backendsByPort.forEach((port, members) -> portsByBackends
+                .computeIfAbsent(members, any -> new ArrayList<>())
+                .add(port(port)));
+        if (backendsByPort.isEmpty() && !backends.isEmpty()) {
+            portsByBackends.put(IntStream.range(0, backends.size()).boxed().toList(), List.of());
+        }
+        List<EndpointSubset> subsets = new ArrayList<>();
+        portsByBackends.forEach((members, ports) -> {
+            Map<Boolean, List<EndpointAddress>> byReadiness = members.stream()
+                    .map(backends::get)
+                    .collect(Collectors.partitioningBy(
+                            Backend::ready,
+                            Collectors.mapping(backend -> address(service, backend, six), Collectors.toList())));
+            subsets.add(new EndpointSubset(byReadiness.get(true), byReadiness.get(false), ports));
+        });
+        return subsets;
     }
 
     private static Map<String, String> labels(Service service) {

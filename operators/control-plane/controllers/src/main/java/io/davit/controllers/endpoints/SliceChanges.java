@@ -2,6 +2,7 @@ package io.davit.controllers.endpoints;
 
 import io.davit.controllers.workloads.Writer;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSliceBuilder;
 import java.util.ArrayList;
@@ -36,11 +37,19 @@ final class SliceChanges {
         left.forEach(writer::delete);
     }
 
+    /** A slice that was orphaned, or that a deleted Service of the same name has left, gets the current owner. */
+    private static List<OwnerReference> owners(EndpointSlice present, EndpointSlice wanted) {
+        List<OwnerReference> owners = present.getMetadata().getOwnerReferences();
+        List<OwnerReference> required = wanted.getMetadata().getOwnerReferences();
+        return owners.containsAll(required) ? owners : required;
+    }
+
     private static EndpointSlice changed(EndpointSlice present, EndpointSlice wanted) {
         ObjectMeta meta = wanted.getMetadata();
         return new EndpointSliceBuilder(present)
                 .editMetadata()
                 .withLabels(meta.getLabels())
+                .withOwnerReferences(owners(present, wanted))
                 .withAnnotations(
                         meta.getAnnotations() == null ? present.getMetadata().getAnnotations() : meta.getAnnotations())
                 .endMetadata()
