@@ -1,5 +1,7 @@
 package io.davit.controllers.workloads.deployments;
 
+import java.util.function.UnaryOperator;
+import java.util.function.BiFunction;
 import static io.davit.controllers.workloads.Amounts.orZero;
 
 import io.davit.controllers.workloads.Dependents;
@@ -120,9 +122,12 @@ final class DeploymentStep {
     }
 
     private boolean isBeingScaled() {
-        return active().stream()
-                .mapToInt(Revisions::desired)
-                .anyMatch(desired -> desired >= 0 && desired != rollout.replicas());
+        return all().stream().anyMatch(this::isSizedForOtherReplicas);
+    }
+
+    private boolean isSizedForOtherReplicas(ReplicaSet set) {
+        int desired = Revisions.desired(set);
+        return set.getSpec().getReplicas() > 0 && desired >= 0 && desired != rollout.replicas();
     }
 
     /** Gives the current set the newest revision, and what the Deployment hands down to it. */
@@ -268,7 +273,7 @@ final class DeploymentStep {
             int present = deployment.getStatus() == null
                     ? 0
                     : orZero(deployment.getStatus().getReplicas());
-            resize(rollout.spread(parts(active), present));
+            resize(rollout.spread(parts(active), present), this::writeSize);
         }
     }
 
@@ -300,14 +305,26 @@ final class DeploymentStep {
     }
 
     private void resize(Map<String, Integer> sizes) {
-        ReplicaSet set = current;
-        if (set != null && sizes.containsKey(name(set))) {
-            current = resize(set, sizes.getOrDefault(name(set), 0));
-        }
-        old.replaceAll(each -> sizes.containsKey(name(each)) ? resize(each, sizes.getOrDefault(name(each), 0)) : each);
+        resize(sizes, this::resize);
     }
 
+    private void resize(Map<String, Integer> sizes, BiFunction<ReplicaSet, Integer, ReplicaSet> resize) {
+        UnaryOperator<ReplicaSet> resized = set -> {
+            Integer size = sizes.get(name(set));
+            return size == null ? set : resize.apply(set, size);
+        };
+        if (current != null) {
+            current = resized.apply(current);
+        }
+        old.replaceAll(resized);
+    }
+
+    /** A ReplicaSet that keeps its size keeps its annotations, unless they would make the Deployment look scaled forever. */
     private ReplicaSet resize(ReplicaSet set, int size) {
+        return set.getSpec().getReplicas() == size && !isSizedForOtherReplicas(set) ? set : writeSize(set, size);
+    }
+
+    private ReplicaSet writeSize(ReplicaSet set, int size) {
         int before = set.getSpec().getReplicas();
         Map<String, String> annotations = Revisions.sized(set, rollout);
         if (before == size && annotations.equals(Revisions.annotations(set))) {
