@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.davit.controllers.ControlPlane;
 import io.davit.operator.runtime.controller.Controller;
+import io.davit.operator.runtime.schedule.OperatorClock;
 import io.davit.test.RunningDavit;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -38,6 +39,10 @@ public final class WorkloadFixture implements AutoCloseable {
 
     public void start(Controller... some) {
         controllers = ControlPlane.start(davit.config("admin"), List.of(some));
+    }
+
+    public void start(OperatorClock clock, Controller controller) {
+        controllers = ControlPlane.start(davit.config("admin"), List.of(controller), clock);
     }
 
     public KubernetesClient client() {

@@ -39,9 +39,10 @@ public final class DaemonSets implements Controller {
                 set -> set.getSpec().getSelector(),
                 set -> set.getSpec().getTemplate());
         PodMaker<DaemonSet> maker = new PodMaker<>(cluster, SOURCE, pods);
+        FailureBackoff backoff = new FailureBackoff();
         return Writer.retrying(key -> sets.get(key)
                 .filter(set -> !set.isMarkedForDeletion())
-                .map(set -> new DaemonStep(cluster, set, nodes.all(), pods, history, maker).take())
+                .map(set -> new DaemonStep(cluster, set, nodes.all(), pods, history, maker, backoff).take())
                 .orElse(Next.change()));
     }
 }

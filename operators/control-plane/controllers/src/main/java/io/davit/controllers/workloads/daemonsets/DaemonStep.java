@@ -12,6 +12,7 @@ import io.davit.operator.runtime.api.Unreadable;
 import io.davit.operator.runtime.controller.Cluster;
 import io.davit.operator.runtime.controller.Controller.Next;
 import io.davit.operator.runtime.event.EventRecorder;
+import io.davit.operator.runtime.watch.Key;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.DaemonSet;
@@ -26,9 +27,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** One look at a DaemonSet, node by node. */
 final class DaemonStep {
@@ -40,6 +43,7 @@ final class DaemonStep {
     private final Dependents<DaemonSet, Pod> pods;
     private final History<DaemonSet> history;
     private final PodMaker<DaemonSet> maker;
+    private final FailureBackoff backoff;
     private final Instant now;
     private final History.Present revisions;
     private final Set<String> currentHashes;
@@ -47,6 +51,7 @@ final class DaemonStep {
     private List<Place> places;
     private final List<Pod> wanted = new ArrayList<>();
     private final List<Pod> unwanted = new ArrayList<>();
+    private final List<Instant> delays = new ArrayList<>();
 
     DaemonStep(
             Cluster cluster,
@@ -54,12 +59,14 @@ final class DaemonStep {
             List<Node> nodes,
             Dependents<DaemonSet, Pod> pods,
             History<DaemonSet> history,
-            PodMaker<DaemonSet> maker) {
+            PodMaker<DaemonSet> maker,
+            FailureBackoff backoff) {
         this.cluster = cluster;
         this.set = set;
         this.pods = pods;
         this.history = history;
         this.maker = maker;
+        this.backoff = backoff;
         this.now = cluster.now();
         this.revisions = history.of(set, orZero(status().getCollisionCount()));
         this.currentHashes = history.currentHashes(set, revisions);
@@ -113,9 +120,10 @@ final class DaemonStep {
         maker.create(set, wanted.stream().limit(MOST_AT_ONCE).toList());
         places = places();
         report();
-        return places.stream()
+        Stream<Instant> available = places.stream()
                 .flatMap(place -> place.pods().stream())
-                .flatMap(pod -> Pods.availableFrom(pod, orZero(set.getSpec().getMinReadySeconds())).stream())
+                .flatMap(pod -> Pods.availableFrom(pod, orZero(set.getSpec().getMinReadySeconds())).stream());
+        return Stream.concat(available, delays.stream())
                 .filter(time -> time.isAfter(now))
                 .min(Comparator.naturalOrder())
                 .map(time -> Next.after(Duration.between(now, time)))
@@ -137,31 +145,17 @@ final class DaemonStep {
             unwanted.addAll(place.pods());
             return;
         }
+        boolean delayed = false;
         for (Pod pod : place.pods()) {
             if (Pods.hasEnded(pod)) {
-                boolean failed = Pods.phase(pod).equals("Failed");
-                String name = set.getMetadata().getNamespace() + "/"
-                        + pod.getMetadata().getName();
-                cluster.events()
-                        .record(
-                                set,
-                                DaemonSets.SOURCE,
-                                failed ? EventRecorder.Type.Warning : EventRecorder.Type.Normal,
-                                failed ? "FailedDaemonPod" : "SucceededDaemonPod",
-                                "Found %s daemon pod %s on node %s, will try to %s it"
-                                        .formatted(
-                                                failed ? "failed" : "succeeded",
-                                                name,
-                                                place.node(),
-                                                failed ? "kill" : "delete"));
-                unwanted.add(pod);
+                delayed |= !deleteFinished(pod, place.node());
             }
         }
         List<Pod> running =
                 place.pods().stream().filter(pod -> !Pods.hasEnded(pod)).toList();
         boolean surges = maxSurge(1) > 0;
         // Without surge two pods never run on a node: the next is created when the last has terminated.
-        if (place.selected() && (surges ? running : place.present()).isEmpty()) {
+        if (place.selected() && !delayed && (surges ? running : place.present()).isEmpty()) {
             create(place);
         }
         if (!surges) {
@@ -177,6 +171,27 @@ final class DaemonStep {
                 && (!Pods.isReady(old.getFirst()) || isAvailable(updated.getFirst()))) {
             unwanted.add(old.getFirst());
         }
+    }
+
+    /** Returns false if the pod stays until the backoff of its node ends. */
+    private boolean deleteFinished(Pod pod, String node) {
+        boolean failed = Pods.phase(pod).equals("Failed");
+        Optional<Instant> delay = failed ? backoff.delay(set, node, now) : Optional.empty();
+        if (delay.isPresent()) {
+            delays.add(delay.get());
+            return false;
+        }
+        String message = "Found %s daemon pod %s on node %s, will try to %s it"
+                .formatted(failed ? "failed" : "succeeded", Key.of(pod), node, failed ? "kill" : "delete");
+        cluster.events()
+                .record(
+                        set,
+                        DaemonSets.SOURCE,
+                        failed ? EventRecorder.Type.Warning : EventRecorder.Type.Normal,
+                        failed ? "FailedDaemonPod" : "SucceededDaemonPod",
+                        message);
+        unwanted.add(pod);
+        return true;
     }
 
     private void create(Place place) {

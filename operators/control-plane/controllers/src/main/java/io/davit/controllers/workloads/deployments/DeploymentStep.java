@@ -1,7 +1,5 @@
 package io.davit.controllers.workloads.deployments;
 
-import java.util.function.UnaryOperator;
-import java.util.function.BiFunction;
 import static io.davit.controllers.workloads.Amounts.orZero;
 
 import io.davit.controllers.workloads.Dependents;
@@ -29,6 +27,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** One look at a Deployment: the next step of its rollout, and its status after it. */

@@ -131,8 +131,7 @@ public final class History<O extends HasMetadata> {
                         Kind.of(ControllerRevision.class),
                         wanted.getMetadata().getNamespace(),
                         wanted.getMetadata().getName());
-                // The garbage collector may have just orphaned it, or not yet deleted it with a predecessor of the
-                // owner.
+                // It may have just been orphaned, or still belong to a deleted owner of the same name.
                 if (present.filter(each ->
                                 Owners.controls(owner, each) || template(each).equals(template.apply(owner)))
                         .isPresent()) {

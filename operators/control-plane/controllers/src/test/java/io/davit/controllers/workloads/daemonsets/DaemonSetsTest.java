@@ -2,7 +2,9 @@ package io.davit.controllers.workloads.daemonsets;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.davit.controllers.workloads.Pods;
 import io.davit.controllers.workloads.WorkloadFixture;
+import io.davit.operator.runtime.schedule.OperatorClock;
 import io.davit.test.DavitExtension;
 import io.davit.test.RunningDavit;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
@@ -11,6 +13,10 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.ControllerRevision;
 import io.fabric8.kubernetes.api.model.apps.DaemonSet;
 import io.fabric8.kubernetes.api.model.apps.DaemonSetStatus;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
@@ -19,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @ExtendWith(DavitExtension.class)
 class DaemonSetsTest {
@@ -105,6 +112,26 @@ class DaemonSetsTest {
                         .getFirst()
                         .getImage())
                 .isEqualTo("two");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"maxUnavailable: 1", "maxSurge: 1, maxUnavailable: 0"})
+    void backsOffWhenPodsKeepFailingOnANode(String rollingUpdate) {
+        OperatorClock clock = new OperatorClock(Clock.fixed(Instant.now(), ZoneOffset.UTC));
+        createNode();
+        create(rollingUpdate, true);
+        cluster.start(clock, new DaemonSets());
+        cluster.exit(cluster.awaitActivePods(1).getFirst(), 1);
+        Pod second = cluster.awaitActivePods(1).getFirst();
+        cluster.ready(second);
+        cluster.eventually(() -> assertThat(status().getNumberReady()).isOne());
+
+        cluster.exit(second, 1);
+        cluster.eventually(() -> assertThat(status().getNumberReady()).isZero());
+        assertThat(cluster.list(Pod.class)).singleElement().matches(Pods::hasEnded);
+
+        clock.advance(Duration.ofSeconds(1));
+        assertThat(cluster.awaitActivePods(1)).isEqualTo(cluster.list(Pod.class));
     }
 
     @Test

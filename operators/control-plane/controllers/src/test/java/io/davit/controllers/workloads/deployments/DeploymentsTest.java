@@ -31,6 +31,24 @@ class DeploymentsTest {
     }
 
     @Test
+    void aReplicaSetThatKeepsItsSizeKeepsItsAnnotations() {
+        HasMetadata deployment = cluster.create("""
+                {apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {selector: {matchLabels: {app: web}},
+                  template: {metadata: {labels: {app: web}}, spec: {containers: [{name: app, image: one}]}}}}
+                """);
+        cluster.start(new Deployments());
+        cluster.eventually(() -> assertThat(cluster.list(ReplicaSet.class)).hasSize(1));
+
+        cluster.patch(deployment, "{spec: {paused: true, strategy: {rollingUpdate: {maxSurge: 5}}}}");
+
+        cluster.eventually(
+                () -> assertThat(cluster.only(Deployment.class).getStatus().getObservedGeneration())
+                        .isEqualTo(2));
+        assertThat(cluster.only(ReplicaSet.class).getMetadata().getAnnotations())
+                .containsEntry("deployment.kubernetes.io/max-replicas", "2");
+    }
+
+    @Test
     void recreateKeepsTheOldReplicaSetUntilItsPodsHaveTerminated() {
         HasMetadata deployment = cluster.create("""
                 {apiVersion: apps/v1, kind: Deployment, metadata: {name: web},
