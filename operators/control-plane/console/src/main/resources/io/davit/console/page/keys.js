@@ -3,7 +3,7 @@ import { shared, useLayoutEffect, useRef } from './ui.js';
 
 const bound = new Set();
 
-/** They can be switched off, as WCAG 2.1.4 asks: speech input would set them off. */
+/** Shortcuts can be disabled, as WCAG 2.1.4 requires, because speech input would trigger them. */
 export const shortcutsOn = shared(localStorage.getItem('shortcuts') !== 'off');
 
 export function switchShortcuts(on) {
@@ -11,7 +11,7 @@ export function switchShortcuts(on) {
   shortcutsOn.set(on);
 }
 
-/** @param keys actions by `KeyboardEvent.key`, with `ctrl+` in front where it is held; one that returns false has not used the key */
+/** @param keys handlers by `KeyboardEvent.key`, prefixed with `ctrl+` if held; a handler returns false if it ignored the key */
 export function useKeys(keys) {
   const latest = useRef();
   latest.current = keys;
@@ -27,7 +27,7 @@ addEventListener('keydown', event => {
     if (event.key === 'Escape') document.querySelector('main')?.focus();
     return;
   }
-  // AltGr, which some keyboards need for brackets, comes as Ctrl and Alt
+  // AltGr, which some keyboards need for brackets, is reported as Ctrl+Alt
   const name = (event.ctrlKey && !event.altKey ? 'ctrl+' : '') + event.key;
   if (event.altKey && !/^[[\]]$/.test(event.key)) return;
   const action = [...bound].map(keys => keys.current[name]).findLast(Boolean);

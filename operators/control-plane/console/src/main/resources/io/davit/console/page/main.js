@@ -1,4 +1,4 @@
-// The page: the frame around the view that the address names.
+// The entry point: renders the frame around the view that the URL selects.
 import { html, render, useAsync, useEffect, useErrorBoundary, useRef, useState } from './ui.js';
 import { discover, kindById, kinds } from './api/kinds.js';
 import { resume, session } from './api/session.js';
@@ -12,7 +12,7 @@ import { t } from './texts.js';
 import { List } from './views/list.js';
 import { SignIn } from './views/sign-in.js';
 
-/** Each view but the list is loaded when it is first shown. */
+/** All views except the list are loaded lazily. */
 const VIEWS = {
   overview: () => import('./views/overview.js'),
   timeline: () => import('./views/timeline.js'),
@@ -43,7 +43,7 @@ function Frame() {
   const view = parts[0] || 'overview';
   const kindId = OF_A_KIND.includes(view) ? parts[1] : undefined;
   const known = kinds.use().length > 0;
-  // an unknown kind may have been defined a moment ago
+  // an unknown kind's CRD may have just been created
   const discovery = useAsync(discover, [known && kindId && !kindById(kindId) ? kindId : ''], 30_000);
   const [menuOpen, setMenuOpen] = useState(false);
   const main = useRef();

@@ -1,4 +1,4 @@
-// The address says what is shown: #/VIEW/PART/…?ns=NAMESPACE&at=REVISION
+// Hash-based routing: #/VIEW/PART/…?ns=NAMESPACE&at=REVISION
 import { shared } from './ui.js';
 
 function decode(part) {
@@ -24,7 +24,7 @@ function address(parts, params) {
   return `#/${parts.map(encodeURIComponent).join('/')}${query && `?${query}`}`;
 }
 
-/** The address of another view, in the same namespace and at the same moment unless `params` say otherwise. */
+/** Returns the URL of another view, keeping the namespace and revision unless `params` override them. */
 export function link(parts, params = {}) {
   const { namespace, at } = route.get();
   return address(parts, { ns: namespace, at, ...params });
@@ -38,7 +38,7 @@ export function go(target) {
   location.hash = target;
 }
 
-/** Changes parameters of this view, without a new entry in the browser's history. */
+/** Changes the current view's parameters without adding a browser history entry. */
 export function adjust(params) {
   const now = route.get();
   history.replaceState(null, '', address(now.parts, { ...now.params, ...params }));

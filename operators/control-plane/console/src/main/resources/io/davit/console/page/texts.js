@@ -1,4 +1,4 @@
-// Every text of the console. Column names, reasons and messages of the cluster are shown as the server sends them.
+// All UI strings. Column names, reasons and messages from the cluster are shown as the server sends them.
 
 const number = count => count.toLocaleString('en');
 const counted = (count, one, many = `${one}s`) => `${number(count)} ${count === 1 ? one : many}`;
@@ -6,7 +6,7 @@ const counted = (count, one, many = `${one}s`) => `${number(count)} ${count === 
 export const t = {
   brand: 'Davit',
   pageTitle: title => `${title} · Davit`,
-  skip: 'Skip to the content',
+  skip: 'Skip to content',
   loading: 'Loading…',
   close: 'Close',
   cancel: 'Cancel',
@@ -16,8 +16,8 @@ export const t = {
   theme: 'Switch between light and dark',
 
   errors: {
-    title: 'This view failed',
-    code: code => `The server answered with the status ${code}.`,
+    title: 'This view failed to load',
+    code: code => `The server returned HTTP status ${code}.`,
     unreachable: 'The server cannot be reached.',
     noName: name => `“${name}” is not a name.`,
     noView: 'Not found',
@@ -28,16 +28,16 @@ export const t = {
     title: 'Sign in to Davit',
     hint: 'Run this in a terminal. The code signs you in as the user of your kubeconfig.',
     command: './davit console code',
-    localHint: 'Enter the code that ./davit console has printed last.',
+    localHint: 'Enter the latest code printed by ./davit console.',
     code: 'One-time code',
     submit: 'Sign in',
     other: 'Use a token or a certificate',
     token: 'Bearer token or OIDC ID token',
     withToken: 'Sign in with the token',
     withCertificate: 'Use the browser’s certificate',
-    wrongCode: 'This code is wrong, used or expired.',
-    wrongToken: 'The server does not accept this token.',
-    noCertificate: 'The browser has shown no client certificate that the server accepts.',
+    wrongCode: 'This code is invalid, already used or expired.',
+    wrongToken: 'The server rejected this token.',
+    noCertificate: 'The browser did not present a client certificate that the server accepts.',
     ended: 'Your session has ended.',
   },
 
@@ -70,7 +70,7 @@ export const t = {
   },
 
   help: {
-    title: 'Keyboard',
+    title: 'Keyboard shortcuts',
     enabled: 'Single-key shortcuts are on',
     keys: [
       [[':'], 'Go to a kind or view, or search'],
@@ -78,8 +78,8 @@ export const t = {
       [['j', 'k', 'g', 'G'], 'Next, previous, first and last row'],
       [['Enter', 'd'], 'Open the object'],
       [['y', 'e'], 'Show or edit its YAML'],
-      [['o', 'h'], 'Its owners and dependents, its history'],
-      [['l'], 'Logs of a pod'],
+      [['o', 'h'], 'Show its owners and dependents, or its history'],
+      [['l'], 'Pod logs'],
       [['s'], 'Shell in a pod; scale a workload'],
       [['r'], 'Restart a workload'],
       [['Ctrl+D'], 'Delete'],
@@ -92,26 +92,26 @@ export const t = {
 
   time: {
     title: 'Time',
-    slider: 'Revision that is shown',
+    slider: 'Displayed revision',
     live: 'Live',
-    hint: 'Drag to see how it was',
+    hint: 'Drag to view earlier revisions',
     offline: 'Reconnecting…',
     moment: (revision, time) => (time ? `${time} · revision ${revision}` : `Revision ${revision}`),
     back: 'One revision back',
     forward: 'One revision forward',
     now: 'Back to now',
     since: 'Changes since',
-    expired: 'This revision is no longer kept. ./davit up --keep-history keeps the past longer.',
-    presentOnly: 'This shows the present, not the revision that the slider is at.',
+    expired: 'This revision has been compacted. To retain more history, use ./davit up --keep-history.',
+    presentOnly: 'This view shows the current state, not the selected revision.',
   },
 
   overview: {
     attention: 'Needs attention',
     columns: ['Object', 'State'],
-    nothingWrong: 'All pods, Deployments and nodes are well.',
-    recent: 'Recent changes by people',
+    nothingWrong: 'All pods, Deployments and nodes are healthy.',
+    recent: 'Recent changes by users',
     ready: ratio => `${ratio} ready`,
-    well: 'all well',
+    well: 'all healthy',
     unwell: count => `${number(count)} not ready`,
     unreadable: 'cannot be listed',
   },
@@ -124,7 +124,7 @@ export const t = {
     create: 'Create',
     empty: title => `No ${title} here.`,
     noMatch: 'Nothing matches the filter.',
-    tryNamespace: 'You may have rights in one namespace: enter it at the top.',
+    tryNamespace: 'You may only have permissions in a specific namespace: enter it at the top.',
   },
 
   search: {
@@ -140,7 +140,7 @@ export const t = {
     terminating: 'Terminating',
     missing: kind => `This ${kind} does not exist.`,
     missingThen: kind => `This ${kind} did not exist at this revision.`,
-    noHistory: 'No change of it is among the kept revisions.',
+    noHistory: 'No changes to this object in the retained history.',
   },
 
   summary: {
@@ -169,7 +169,7 @@ export const t = {
     placement: 'Placement',
     thisNode: 'Why this node?',
     details: 'Details',
-    past: 'Explanations are of the present. The conditions and Events show how it was.',
+    past: 'Explanations are only available for the current state. For past revisions, see the conditions and Events.',
     connectFrom: 'Explain a connection from this pod',
     connectTo: 'Explain a connection to it',
   },
@@ -184,7 +184,7 @@ export const t = {
     summary: (title, last, least, most, since) => `${title}: ${last}, between ${least} and ${most} since ${since}`,
     none: reason => `No metrics: ${reason}`,
     noServer: 'the cluster does not serve metrics.k8s.io.',
-    notThen: 'Usage is sampled while the console is open, and there is no sample of this moment.',
+    notThen: 'Usage is sampled while the console is open, and there is no sample for this time.',
   },
 
   rollout: {
@@ -192,10 +192,10 @@ export const t = {
     updated: 'Up to date',
     available: 'Available',
     paused: 'The rollout is paused.',
-    unseen: 'Waiting for the controller to see the change.',
+    unseen: 'Waiting for the controller to observe the change.',
     stalled: 'The rollout has exceeded its progress deadline.',
     updating: (updated, wanted) => `Rolling out: ${updated} of ${wanted} replicas are up to date.`,
-    removing: count => `Rolling out: ${counted(count, 'old replica')} still to end.`,
+    removing: count => `Rolling out: ${counted(count, 'old replica')} pending termination.`,
     starting: (available, updated) => `Rolling out: ${available} of ${updated} updated replicas are available.`,
     complete: 'The rollout is complete.',
     pods: 'Pods',
@@ -208,14 +208,14 @@ export const t = {
     most: 'maximum',
     target: 'target',
     load: name => `Recorded load: ${name}`,
-    undecided: 'It has not decided yet.',
+    undecided: 'No scaling decision yet.',
   },
 
   reconciles: {
     title: 'Reconciles',
     record: 'Record reconciles',
     stop: 'Stop recording',
-    off: 'An operator written with Davit can record each reconcile of this object: its trigger, the difference, the decision, and what it waits for.',
+    off: 'An operator written with Davit can record each reconcile of this object: its trigger, the diff, the decision, and what it is waiting for.',
     waiting: 'No reconcile has been recorded yet. Is an operator for this kind running?',
     times: count => `${count} times`,
   },
@@ -223,32 +223,32 @@ export const t = {
   backups: {
     runs: 'Runs',
     schedules: 'Schedules',
-    columns: ['Run', 'Backup', 'Started', 'Objects', 'Size', 'Proof'],
+    columns: ['Run', 'Backup', 'Started', 'Objects', 'Size', 'Verification'],
     none: 'There are no runs.',
-    proof: 'Proof',
+    proof: 'Verification',
     verified: 'Verified',
-    notVerified: 'Test failed',
+    notVerified: 'Verification failed',
     failed: 'Failed',
-    untested: 'Not tested yet',
-    compared: count => `A test restore gave the same ${counted(count, 'object')}.`,
+    untested: 'Not verified yet',
+    compared: count => `A test restore reproduced ${counted(count, 'object')}.`,
     tested: 'Tested',
     objects: 'Objects',
     size: 'Size',
   },
 
   policies: {
-    installed: 'Policies of this cluster',
-    readyMade: 'Ready-made policies, if they were installed',
+    installed: 'Policies in this cluster',
+    readyMade: 'Bundled policies, as if they were installed',
     columns: ['Verdict', 'Object', 'Namespace', 'Policy', 'Message'],
-    statuses: { fail: 'Refused', warn: 'Warning', error: 'Error', skip: 'Excepted' },
+    statuses: { fail: 'Denied', warn: 'Warning', error: 'Error', skip: 'Exempted' },
     noPolicies: 'The cluster has no ValidatingAdmissionPolicy.',
-    judged: (policies, objects) => `${counted(policies, 'policy', 'policies')} judged ${counted(objects, 'object')} of all namespaces, as if they were created now.`,
+    judged: (policies, objects) => `${counted(policies, 'policy', 'policies')} evaluated ${counted(objects, 'object')} in all namespaces, as if they were being created.`,
     allPass: 'No findings.',
     missed: why => `Not scanned: ${why}`,
   },
 
   connection: {
-    hint: 'Shows whether one end reaches the other, step by step. Nothing is sent.',
+    hint: 'Traces a connection step by step. No traffic is sent.',
     from: 'From',
     fromHint: 'a pod, a node, or internet',
     to: 'To',
@@ -258,31 +258,31 @@ export const t = {
   },
 
   tree: { items: count => counted(count, 'item') },
-  events: { columns: ['Last seen', 'Reason', 'Message', 'Count', 'From'], none: 'There are no Events about it.' },
-  graph: { ready: 'ready', alone: 'It has no owners and no dependents that you may list.' },
-  logs: { container: 'Container', filter: 'Filter lines', previous: 'Previous run', timestamps: 'Timestamps' },
+  events: { columns: ['Last seen', 'Reason', 'Message', 'Count', 'From'], none: 'No Events for this object.' },
+  graph: { ready: 'ready', alone: 'No owners or dependents that you can list.' },
+  logs: { container: 'Container', filter: 'Filter lines', previous: 'Previous container', timestamps: 'Timestamps' },
 
   shell: {
-    hint: 'Commands go to sh line by line, without a terminal.',
+    hint: 'Commands are sent to sh line by line, without a TTY.',
     command: 'Command',
     run: 'Run',
     disconnect: 'Disconnect',
-    ended: 'The shell has ended',
-    refused: 'No shell: the container must be running, and you need the right to pods/exec',
-    past: 'There is no shell into the past.',
+    ended: 'The shell has exited',
+    refused: 'Cannot open a shell: the container must be running, and you need the pods/exec permission',
+    past: 'A shell is not available for a past revision.',
   },
 
   editor: {
     label: 'YAML of the object',
     hint: 'Ctrl+Space completes, Ctrl+S reviews.',
-    past: 'The past cannot be edited, but it can be restored.',
+    past: 'A past revision cannot be edited, but it can be restored.',
     create: kind => `New ${kind}`,
     discard: 'Discard',
     review: 'Review changes',
     completions: 'Completions',
     owners: names => (names.length ? `managed by ${names.join(', ')}` : ''),
     syntax: (line, reason) => `Line ${line}: ${reason}`,
-    noObject: 'The text must be one object, with metadata.',
+    noObject: 'The YAML must be a single object with metadata.',
   },
 
   review: {
@@ -305,17 +305,17 @@ export const t = {
     delete: { button: 'Delete', title: what => `Delete ${what}?`, hint: 'Its dependents are deleted with it.', done: what => `${what} is being deleted.` },
   },
 
-  diff: { none: 'No field differs.', before: 'Before: ', after: 'After: ', secret: '(secret)' },
+  diff: { none: 'No differences.', before: 'Before: ', after: 'After: ', secret: '(secret)' },
 
   changes: {
     verbs: { created: 'Created', changed: 'Changed', terminating: 'Deletion requested', deleted: 'Deleted' },
     author: (user, manager) => `by ${user ?? 'an unknown user'}${manager ? ` with ${manager}` : ''}`,
     revision: revision => `#${revision}`,
     diff: more => (more ? `Diff (${counted(more, 'more field')})` : 'Diff'),
-    before: 'Show the state before',
-    none: 'No changes among the kept revisions.',
+    before: 'Show the previous state',
+    none: 'No changes in the retained history.',
     older: 'Load older changes',
-    people: 'Only changes by people',
+    people: 'Only changes by users',
   },
 
   compare: {
@@ -324,6 +324,6 @@ export const t = {
     now: 'now',
     slider: 'Revision to compare with',
     none: 'Nothing changed between these revisions.',
-    cut: revision => `There are too many changes: objects that last changed up to revision ${revision} are left out.`,
+    cut: revision => `There are too many changes: objects that last changed up to revision ${revision} are omitted.`,
   },
 };

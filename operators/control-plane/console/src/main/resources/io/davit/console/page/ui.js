@@ -6,7 +6,7 @@ import htm from './lib/htm.js';
 export { render } from './lib/preact.js';
 export { useEffect, useErrorBoundary, useLayoutEffect, useMemo, useRef, useState } from './lib/hooks.js';
 
-/** A JSON object where a string was expected is shown as text, and never taken for an element. Only elements have no constructor. */
+/** Renders an unexpected JSON object as text, so that it is never mistaken for an element. Only elements have no constructor. */
 function asText(child) {
   if (Array.isArray(child)) return child.map(asText);
   return child !== null && typeof child === 'object' && child.constructor !== undefined ? JSON.stringify(child) : child;
@@ -27,7 +27,7 @@ export function pause(millis, signal) {
   });
 }
 
-/** An effect that is given a signal, which aborts when the effect is over. */
+/** An effect that receives a signal, which aborts on cleanup. */
 export function useTask(task, dependencies) {
   useEffect(() => {
     const control = new AbortController();
@@ -36,7 +36,7 @@ export function useTask(task, dependencies) {
   }, dependencies);
 }
 
-/** The result of `load`, again every `every` milliseconds if that is given. The last value stays until the next one is there. */
+/** Returns the result of `load`, refreshed every `every` milliseconds if given. Keeps the last value while reloading. */
 export function useAsync(load, dependencies, every = 0) {
   const [state, setState] = useState({ loading: true });
   const latest = useRef();
@@ -57,7 +57,7 @@ export function useAsync(load, dependencies, every = 0) {
   return state;
 }
 
-/** An action of the user: `run` starts it, `busy` and `error` tell how it goes. */
+/** A user action: `run` starts it, and `busy` and `error` report its state. */
 export function useAction() {
   const [state, setState] = useState({});
   const run = async action => {
@@ -72,7 +72,7 @@ export function useAction() {
   return { ...state, run };
 }
 
-/** A value outside of the components, which they follow with `use()`. */
+/** A shared store that components subscribe to with `use()`. */
 export function shared(value) {
   const listeners = new Set();
   return {
@@ -95,7 +95,7 @@ export function shared(value) {
   };
 }
 
-/** The current time, renewed at an interval. */
+/** The current time, updated at an interval. */
 export function useNow(every = 1000) {
   const [, redraw] = useState();
   useEffect(() => {

@@ -1,4 +1,4 @@
-// Requests to the Kubernetes API, and to the console's own answers.
+// Requests to the Kubernetes API and to the console's own endpoints.
 import { key, sessionEnded } from './session.js';
 import { t } from '../texts.js';
 
@@ -20,7 +20,7 @@ export function url(path, query = {}) {
   return text ? `${path}?${text}` : path;
 }
 
-/** The response, if it is a success. */
+/** Returns the response if it is successful, and throws otherwise. */
 export async function request(path, { method = 'GET', query, accept = 'application/json', body, type = 'application/json', signal } = {}) {
   const headers = { Accept: accept, 'Davit-Console-Key': key(), ...(body && { 'Content-Type': type }) };
   const response = await fetch(url(path, query), { method, headers, body: body && JSON.stringify(body), signal, cache: 'no-store' }).catch(error => {
@@ -35,7 +35,7 @@ export const json = async (path, options) => (await request(path, options)).json
 
 export const ask = (topic, query, signal) => json(`ask/${topic}`, { query, signal });
 
-/** The query that reads at a past revision. */
+/** Returns the query parameters for reading at a past revision. */
 export const exactly = at => (at ? { resourceVersion: at, resourceVersionMatch: 'Exact' } : {});
 
 /** Turns "not found" into undefined. */
@@ -43,7 +43,7 @@ export function unlessMissing(error) {
   if (error.code !== 404) throw error;
 }
 
-/** The pages of a list. The first is small, so that it is soon on the screen. */
+/** Yields the pages of a list. The first page is small, so that it renders quickly. */
 export async function* pages(path, { query, at, accept, signal }) {
   let page = await json(path, { query: { ...query, ...exactly(at), limit: 200 }, accept, signal });
   yield page;
@@ -53,7 +53,7 @@ export async function* pages(path, { query, at, accept, signal }) {
   }
 }
 
-/** Extension servers may answer with plain objects where a table was asked for. */
+/** Extension API servers may return plain objects even if a Table was requested. */
 export function asTable(answer) {
   if (answer.kind === 'Table') return answer;
   return {
@@ -62,7 +62,7 @@ export function asTable(answer) {
   };
 }
 
-/** The lines of a response, in the batches in which they arrive. */
+/** Yields the lines of a response, in batches as they arrive. */
 export async function* lines(response) {
   const reader = response.body.pipeThrough(new TextDecoderStream()).getReader();
   let rest = '';
@@ -74,7 +74,7 @@ export async function* lines(response) {
   if (rest) yield [rest];
 }
 
-/** Does the work for each item, a few at a time. */
+/** Processes the items with limited concurrency. */
 export async function eachAtOnce(items, work, atOnce = 4) {
   const left = items[Symbol.iterator]();
   const worker = async () => {

@@ -1,11 +1,11 @@
-// The kinds that the server has, from discovery.
+// The server's kinds, from API discovery.
 import { shared } from '../ui.js';
 import { t } from '../texts.js';
 import { eachAtOnce, json } from './client.js';
 
 const AGGREGATED = 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList,application/json';
 
-/** Each in its preferred version, with an `id` such as `deployments.apps`. */
+/** Each kind in its preferred version, with an `id` such as `deployments.apps`. */
 export const kinds = shared([]);
 
 function describe(group, version, { plural, kind, namespaced, verbs = [], shortNames = [], subresources }) {
@@ -28,7 +28,7 @@ function fromAggregated(document) {
     }))));
 }
 
-/** Servers before Kubernetes 1.30 take a request for each group. */
+/** Before Kubernetes 1.30, discovery needs one request per group. */
 async function fromLegacy(document) {
   const versions = document.groups?.map(group => [group.name, group.preferredVersion.version]) ?? [['', 'v1']];
   const found = [];
@@ -59,10 +59,10 @@ export function kindOf({ apiVersion = 'v1', kind }) {
   return kinds.get().find(each => each.group === group && each.kind === kind);
 }
 
-/** Kinds whose objects are stored, without Events and without views of other kinds. */
+/** Persisted kinds, excluding Events and kinds that are views of other kinds. */
 export const storedKinds = () => kinds.get().filter(kind => kind.verbs.includes('watch') && kind.plural !== 'events');
 
-/** Names come from the address, too. An empty one, or dots, would make the path that of a collection or of a namespace. */
+/** Names can come from the URL. An empty name or a dot segment would address a collection or a namespace instead. */
 function segment(name) {
   if (/^\.{0,2}$/.test(name)) throw Object.assign(new Error(t.errors.noName(name)), { code: 400 });
   return encodeURIComponent(name);
@@ -75,7 +75,7 @@ export function pathOf(kind, namespace, name) {
 
 export const pathOfObject = (kind, { metadata }) => pathOf(kind, metadata.namespace, metadata.name);
 
-/** `NetworkPolicies`, from the kind `NetworkPolicy` and the plural `networkpolicies`. */
+/** Derives `NetworkPolicies` from the kind `NetworkPolicy` and the plural `networkpolicies`. */
 export function titleOf({ kind, plural }) {
   let same = 0;
   while (same < kind.length && kind[same].toLowerCase() === plural[same]) same++;

@@ -1,15 +1,15 @@
-// Lists and objects that follow the cluster, or stand at a past revision.
+// Lists and objects that are either watched live or pinned to a past revision.
 import { pause, useState, useTask } from '../ui.js';
 import { TABLE, asTable, exactly, json, pages, unlessMissing } from './client.js';
 import { pathOf } from './kinds.js';
 import { watch } from './watch.js';
 
-/** However many changes arrive, the screen is drawn five times a second. */
+/** Throttles rendering to five times a second. */
 const DRAW_EVERY = 200;
 const RETRY_AFTER = 2000;
 const POLL_EVERY = 5000;
 
-/** The rows of a server-side table. A row keeps its cells and its name, and no more unless whole objects are asked for. */
+/** The rows of a server-side Table. A row keeps only its cells and name, unless full objects are requested. */
 class Rows {
   columns = [];
   #byKey = new Map();
@@ -40,7 +40,7 @@ class Rows {
     }
   }
 
-  /** The same array each time where possible: sorted in place, it is nearly sorted the next time. */
+  /** Reuses the same array where possible, so that it is already nearly sorted the next time. */
   get all() {
     if (this.#removed) this.#all = this.#all.filter(row => this.#byKey.get(row.key) === row);
     this.#removed = false;
@@ -81,12 +81,12 @@ async function follow(kind, { namespace, at, labelSelector, fieldSelector, whole
   }
 }
 
-/** Whoever may read but not watch gets the same by polling. */
+/** Falls back to polling for users who can read but not watch. */
 function unlessForbidden(error) {
   if (error.code !== 403) throw error;
 }
 
-/** Runs `attempt` again after it has ended or failed; once only for the past, which does not change. */
+/** Retries `attempt` whenever it ends or fails. Runs it only once for a past revision, which cannot change. */
 async function keepUp(attempt, at, signal, onError) {
   while (!signal.aborted) {
     const error = await attempt().then(() => undefined, failure => failure);
@@ -98,7 +98,7 @@ async function keepUp(attempt, at, signal, onError) {
   }
 }
 
-/** `{columns, rows, loading, error}` of a kind; nothing for a kind that the server lacks. */
+/** Returns `{columns, rows, loading, error}` for a kind; empty if the server does not serve it. */
 export function useTable(kind, options) {
   const [state, setState] = useState({ columns: [], rows: [], loading: Boolean(kind) });
   useTask(signal => {
@@ -112,7 +112,7 @@ export function useTable(kind, options) {
 export const readObject = (kind, namespace, name, at, signal) =>
   json(pathOf(kind, namespace, name), { query: exactly(at), signal }).catch(unlessMissing);
 
-/** `{object, at, loading, error}`; there is no object where it does not exist. A failure keeps the last state, and so an edit of it. */
+/** Returns `{object, at, loading, error}`, with no object if it does not exist. An error keeps the last state, so that edits survive. */
 export function useObject(kind, namespace, name, at) {
   const [state, setState] = useState({ loading: true });
   useTask(signal => {

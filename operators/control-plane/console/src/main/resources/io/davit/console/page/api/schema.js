@@ -1,7 +1,7 @@
 // The schemas of kinds, from OpenAPI v3.
 import { json } from './client.js';
 
-/** Resolves to a function that gives the schema at a path of field names and list indexes, or undefined. */
+/** Resolves to a function that returns the schema at a path of field names and list indexes, or undefined. */
 export async function loadSchema(kind, signal) {
   const { components: { schemas } } = await json(`/openapi/v3${kind.base}`, { signal });
   const resolve = schema => {

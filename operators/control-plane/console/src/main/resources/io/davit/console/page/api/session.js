@@ -1,11 +1,11 @@
-// The session's secret has two halves: a cookie that scripts cannot read, and a key that only this origin has. See Sessions.java.
+// The session secret has two halves: an HttpOnly cookie, and a key that only this origin can read. See Sessions.java.
 import { shared } from '../ui.js';
 
 const STORED = 'key';
 const OTHER_TABS_ANSWER_WITHIN = 100;
 const tabs = new BroadcastChannel('davit-console');
 
-/** `{signedIn, local}`, or `{error}`; undefined until the server has answered. */
+/** `{signedIn, local}`, or `{error}`; undefined until the server responds. */
 export const session = shared(undefined);
 
 export const key = () => sessionStorage.getItem(STORED) ?? '';
@@ -39,7 +39,7 @@ async function begin(headers) {
 export const signInWithCode = code => begin({ 'Davit-Console-Code': encodeURI(code.replaceAll(' ', '')) });
 export const signInWithToken = token => begin({ Authorization: `Bearer ${encodeURI(token)}` });
 
-/** With a client certificate in the browser, or behind an authenticating proxy. */
+/** Signs in with the browser's client certificate, or through an authenticating proxy. */
 export const signInAsIs = () => begin({});
 
 export async function signOut() {

@@ -1,4 +1,4 @@
-// The revisions that the server keeps, and what changed in them.
+// The server's retained revisions and their changes.
 import { pause, shared, useAsync, useNow, useState, useTask } from '../ui.js';
 import { ask } from './client.js';
 import { session } from './session.js';
@@ -10,7 +10,7 @@ export const hasHistory = () => !session.get().local;
 /** `{oldest, newest}`; undefined until it is known. */
 export const kept = shared(undefined);
 
-/** The time of the revision that is shown, in milliseconds; undefined in the present, and where it is not known. */
+/** The time of the displayed revision in milliseconds; undefined in live mode or if unknown. */
 export const shownTime = shared(undefined);
 
 export async function refreshKept(signal) {
@@ -23,7 +23,7 @@ export function useTimeOf(revision) {
   return useAsync(load, [revision]).value;
 }
 
-/** What ages are counted from. */
+/** The reference time for ages. */
 export function useClock() {
   const now = useNow();
   return shownTime.use() ?? now;

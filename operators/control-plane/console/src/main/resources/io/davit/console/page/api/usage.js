@@ -1,4 +1,4 @@
-// CPU and memory over time. The metrics API tells only the present, so the page samples it.
+// CPU and memory over time. The metrics API only reports current values, so the page samples it.
 import { shared, useEffect } from '../ui.js';
 import { quantity } from '../model/format.js';
 import { json } from './client.js';
@@ -6,7 +6,7 @@ import { json } from './client.js';
 const EVERY = 5000;
 const KEPT_SAMPLES = 720;
 
-/** Sources that were looked at last go on being sampled, so that their charts have no gap on return. */
+/** Recently viewed sources keep being sampled, so that their charts have no gap when the user returns. */
 const KEPT_SOURCES = 6;
 
 const sources = new Map();
@@ -34,7 +34,7 @@ setInterval(() => {
   });
 }, EVERY);
 
-/** `{samples, error}` of the sum of what is at a path below `/apis/metrics.k8s.io/v1beta1/`. */
+/** Returns `{samples, error}` for the total usage at a path under `/apis/metrics.k8s.io/v1beta1/`. */
 export function useUsage(below) {
   const path = `/apis/metrics.k8s.io/v1beta1/${below}`;
   sampled.use();

@@ -1,4 +1,4 @@
-// One watch, resumed for as long as it is wanted.
+// A watch that reconnects until it is aborted.
 import { pause } from '../ui.js';
 import { ApiError, lines, request } from './client.js';
 
@@ -11,8 +11,8 @@ function visibilityChange(signal) {
 }
 
 /**
- * Tells `on` each event after `revision`, until the signal aborts or a failure is thrown. `on` returns the revision of the event.
- * A hidden tab holds no watch: over HTTP/1.1 all tabs together have six connections.
+ * Calls `on` for each event after `revision`, until the signal aborts or an error is thrown. `on` returns the event's revision.
+ * A hidden tab closes its watches, because over HTTP/1.1 all tabs share six connections.
  */
 export async function watch(path, { query, accept, revision, signal }, on) {
   while (!signal.aborted) {

@@ -9,7 +9,7 @@ const RACES = 4;
 
 export const patch = (path, body) => json(path, { method: 'PATCH', type: MERGE_PATCH, query: MANAGER, body });
 
-/** A patch names only what was edited, so numbers that JavaScript would round stay as they are. */
+/** The patch contains only edited fields, so numbers that JavaScript would round are left untouched. */
 async function send(kind, base, edited, dryRun) {
   const query = { ...MANAGER, fieldValidation: 'Strict', dryRun: dryRun && 'All' };
   let response;
@@ -25,12 +25,12 @@ async function send(kind, base, edited, dryRun) {
   return { result: await response.json(), warnings: warnings.map(found => found[1].replace(/\\(.)/g, '$1')) };
 }
 
-/** The same edit, of a newer state. */
+/** Rebases an edit onto a newer state. */
 export const rebased = ({ base, edited }, latest) => ({ base: latest, edited: withChanges(latest, changesBetween(base, edited)) });
 
 /**
- * Writes an edit `{base, edited}`; without a base the object is created. Resolves to `{edit, result, warnings}`, or to `{edit, latest, theirs}` where
- * somebody has changed the object since. A new status is no conflict.
+ * Saves an edit `{base, edited}`, or creates the object if there is no base. Resolves to `{edit, result, warnings}`, or to `{edit, latest, theirs}` if
+ * the object was modified concurrently. A status change is not a conflict.
  */
 export async function write(kind, edit, dryRun) {
   for (let race = 0; ; race++) {

@@ -1,18 +1,18 @@
-// Differences between two states of an object. A path has field names, indexes, and {key, value} for an item of a list that has a name.
+// Diffs between two states of an object. A path consists of field names, indexes, and {key, value} for items of keyed lists.
 
 const LIST_KEYS = ['name', 'type', 'containerPort', 'port', 'mountPath', 'key', 'uid'];
 const BOOKKEEPING = ['resourceVersion', 'generation', 'managedFields'];
 
 export const isMap = value => value !== null && typeof value === 'object' && !Array.isArray(value);
 
-/** Keys are the user's: `constructor` and `__proto__` are keys like any other. */
+/** Keys are user data, so `constructor` and `__proto__` must be treated like any other key. */
 export const field = (map, name) => (isMap(map) && Object.hasOwn(map, name) ? map[name] : undefined);
 
 const namesOf = (one, other) => [...new Set([...Object.keys(one), ...Object.keys(other)])];
 
 export const without = (map, names) => Object.fromEntries(Object.entries(map ?? {}).filter(([name]) => !names.includes(name)));
 
-/** The field that tells the items of both lists apart, if those that are in both have kept their order and new ones are at the end. */
+/** Returns the field that identifies the items of both lists, if common items keep their order and new ones are appended. */
 function keyOf(before, after) {
   return LIST_KEYS.find(key => {
     const [old, now] = [before, after].map(list => list.map(item => field(item, key)));
@@ -35,14 +35,14 @@ function compare(before, after, path) {
     }
     if (before.length === after.length && before.every((item, at) => !compare(item, after[at], []).length)) return [];
   }
-  // a map that is new is told key by key, so that it merges with keys that others have added
+  // a new map is diffed key by key, so that it merges with keys that others added
   if (before === undefined && isMap(after) && Object.keys(after).length && typeof path.at(-1) === 'string') return compare({}, after, path);
   return [{ path, before, after }];
 }
 
 const essence = object => ({ ...object, metadata: without(object.metadata, BOOKKEEPING) });
 
-/** `{path, before, after}` for each field that differs, apart from what the server counts along. */
+/** Returns `{path, before, after}` for each changed field, ignoring server-maintained metadata. */
 export const changesBetween = (before, after) => compare(essence(before), essence(after), []);
 
 function replaced(within, [step, ...rest], value) {
@@ -70,13 +70,13 @@ export function pathText(path) {
   return path.map(text).join('').replace(/^\./, '');
 }
 
-/** Whether two changes are of the same field, or one is inside of the other. */
+/** Returns whether two changes affect the same field, or one contains the other. */
 export function overlap(one, other) {
   const length = Math.min(one.path.length, other.path.length);
   return pathText(one.path.slice(0, length)) === pathText(other.path.slice(0, length));
 }
 
-/** RFC 7386. */
+/** Computes a JSON merge patch (RFC 7386). */
 export function mergePatch(before, after) {
   return Object.fromEntries(namesOf(before, after).flatMap(name => {
     const [old, now] = [field(before, name), field(after, name)];
@@ -85,10 +85,10 @@ export function mergePatch(before, after) {
   }));
 }
 
-/** Counters of controllers, which must not go back. */
+/** Counters maintained by controllers, which must not be rolled back. */
 const COUNTERS = ['deployment.kubernetes.io/revision', 'deprecated.daemonset.template.generation'];
 
-/** What to write so that an object is as it was: all but its status and identity. `current` is undefined when it has been deleted. */
+/** Returns the edit that restores a past state, except for status and identity. `current` is undefined if the object was deleted. */
 export function restored(past, current) {
   const { name, namespace, labels } = past.metadata;
   const counters = Object.entries(current?.metadata.annotations ?? {}).filter(([key]) => COUNTERS.includes(key));

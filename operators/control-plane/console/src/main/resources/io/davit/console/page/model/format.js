@@ -1,4 +1,4 @@
-// Quantities, times and states, as kubectl writes them.
+// Formats quantities, times and statuses like kubectl.
 
 const FACTORS = { n: 1e-9, u: 1e-6, m: 1e-3, k: 1e3, M: 1e6, G: 1e9, T: 1e12, P: 1e15, Ki: 2 ** 10, Mi: 2 ** 20, Gi: 2 ** 30, Ti: 2 ** 40, Pi: 2 ** 50 };
 
@@ -26,7 +26,7 @@ export function age(then, now) {
 
 const SECONDS = { s: 1, m: 60, h: 3600, d: 86400, y: 365 * 86400 };
 
-/** The milliseconds of an age such as `3m20s`; NaN for anything else. */
+/** Parses an age such as `3m20s` to milliseconds; NaN for anything else. */
 export function millisOf(text) {
   return /^(\d+[smhdy])+$/.test(text) ? text.match(/\d+./g).reduce((sum, part) => sum + parseInt(part, 10) * SECONDS[part.at(-1)] * 1000, 0) : NaN;
 }
@@ -43,19 +43,19 @@ const GOOD = /^(Running|Ready|Active|Bound|Available|Completed?|Succeeded|Verifi
 const BAD = /Err|BackOff|Fail|OOMKilled|Evicted|NotReady|Lost|Invalid|Unknown|^Warning$/;
 const BUSY = /^(Pending|ContainerCreating|PodInitializing|Terminating|Init:.*|Suspended|Released|SchedulingGated)$|SchedulingDisabled/;
 
-/** `good`, `bad`, `busy` or nothing, for a word of a status column. */
+/** Classifies a status value as `good`, `bad`, `busy` or none of these. */
 export function toneOf(word) {
   if (BAD.test(word)) return 'bad';
   return BUSY.test(word) ? 'busy' : GOOD.test(word) ? 'good' : '';
 }
 
-/** Whether a cell such as `1/3` says that some are missing. */
+/** Returns whether a ratio such as `1/3` is incomplete. */
 export function isShort(cell) {
   const [, have, want] = /^(\d+)\/(\d+)$/.exec(cell) ?? [];
   return Number(have) < Number(want);
 }
 
-/** Conditions that are well when they are false. */
+/** Conditions that are healthy when false. */
 const INVERTED = /Pressure$|Unavailable$|Fail|^Stalled$|^Degraded$|^ScalingLimited$|^Disruption|^Suspended$|^Reconciling$/;
 
 export function toneOfCondition({ type, status, reason }) {
@@ -64,7 +64,7 @@ export function toneOfCondition({ type, status, reason }) {
   return (status === 'True') === !INVERTED.test(type) ? 'good' : 'bad';
 }
 
-/** A label selector as a query takes it. */
+/** Formats a label selector for a query string. */
 export function selectorText(selector) {
   const labels = selector.matchLabels ?? (selector.matchExpressions ? {} : selector);
   const expression = ({ key, operator, values }) =>
@@ -72,5 +72,5 @@ export function selectorText(selector) {
   return [...Object.entries(labels).map(([key, value]) => `${key}=${value}`), ...(selector.matchExpressions ?? []).map(expression)].join(',');
 }
 
-/** The items of what should be a list of maps. Custom resources may have anything in its place. */
+/** Returns the items of a list of maps, tolerating any other value, which custom resources may contain. */
 export const itemsOf = list => (Array.isArray(list) ? list.filter(item => item !== null && typeof item === 'object') : []);

@@ -1,11 +1,11 @@
-// YAML as the editor needs it: text, the field of each line, and who owns that field.
+// YAML support for the editor: parsing, the field on each line, and its field managers.
 import { CORE_SCHEMA, Type, dump, load, types } from '../lib/js-yaml.js';
 import { t } from '../texts.js';
 import { field, isMap } from './changes.js';
 
 export const toYaml = value => dump(value, { lineWidth: -1, noArrayIndent: true, noRefs: true });
 
-/** As kubectl reads it: times stay strings, and `defaultMode: 0644` is octal. */
+/** Parses like kubectl: timestamps stay strings, and `defaultMode: 0644` is octal. */
 const SCHEMA = CORE_SCHEMA.extend({
   implicit: [new Type(types.int.tag, { ...types.int.options, construct: text => (/^0[0-7]+$/.test(text) ? parseInt(text, 8) : types.int.construct(text)) })],
 });
@@ -19,8 +19,8 @@ export function fromYaml(text) {
 const KEY = /^("(?:[^"\\]|\\.)*"|'(?:[^']|'')*'|[^\s"'#{[].*?):(?:\s+(.*))?$/;
 
 /**
- * For each line: `parent`, the path of the map that it stands in; `path`, that with its own key; `keyStart` and `keyEnd`; and `isText` inside of a block
- * of text. It goes by indentation, so it also reads a text that is no valid YAML while somebody types it.
+ * Returns for each line: `parent`, the path of the enclosing map; `path`, the same plus the line's key; `keyStart` and `keyEnd`; and `isText` inside a
+ * block scalar. It relies on indentation only, so it also works on invalid YAML while the user is typing.
  */
 export function outline(lines) {
   const open = [];
@@ -58,7 +58,7 @@ function itemFields(fields, item) {
 
 function owns(fields, value, path) {
   for (const [depth, step] of path.entries()) {
-    // an owner of a map or list that counts as one value owns all that is in it
+    // the owner of an atomic map or list owns everything in it
     if (depth > 0 && !Object.keys(fields).length) return true;
     value = typeof step === 'number' ? value?.[step] : field(value, step);
     fields = typeof step === 'number' ? itemFields(fields, value) : fields[`f:${step}`];
@@ -67,12 +67,12 @@ function owns(fields, value, path) {
   return path.length > 0 && (!Object.keys(fields).length || '.' in fields);
 }
 
-/** The field managers of what is at a path of an object. */
+/** Returns the field managers of the value at a path. */
 export function ownersOf(managedFields, object, path) {
   return [...new Set(managedFields.filter(entry => owns(entry.fieldsV1 ?? {}, object, path)).map(entry => entry.manager))];
 }
 
-/** `{start, choices}`: what could be typed at a column of a line, in the place of what stands from `start` on. */
+/** Returns `{start, choices}`: the completions at a column, which replace the text from `start`. */
 export function completions(schemaAt, places, lines, row, column) {
   const place = places[row];
   if (place.isText) return { choices: [] };

@@ -1,4 +1,4 @@
-// Scale, restart and delete: each asks before it writes.
+// The scale, restart and delete actions. Each asks for confirmation.
 import { html, submit, useAction, useAsync } from '../ui.js';
 import { json } from '../api/client.js';
 import { pathOf } from '../api/kinds.js';
@@ -18,7 +18,7 @@ export function actionsOf(kind) {
   return [kind.subresources.includes('scale') && 'scale', RESTARTABLE.includes(kind.id) && 'restart', kind.verbs.includes('delete') && 'delete'].filter(Boolean);
 }
 
-/** The keys of k9s for an object: `show` opens a tab, `act` an action. The past cannot be changed. */
+/** k9s-style shortcuts for an object: `show` opens a tab, and `act` starts an action. Past revisions are read-only. */
 export function actionKeys(kind, at, { show, act }) {
   const action = name => !at && actionsOf(kind).includes(name) && (() => act(name));
   const isPod = kind.id === 'pods';

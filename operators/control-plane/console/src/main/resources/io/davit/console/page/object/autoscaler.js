@@ -1,4 +1,4 @@
-// What a HorizontalPodAutoscaler has measured and decided, over time.
+// Charts of a HorizontalPodAutoscaler's metrics and decisions.
 import { html, useAsync, useRef } from '../ui.js';
 import { ask, eachAtOnce } from '../api/client.js';
 import { readObject } from '../api/live.js';
@@ -8,7 +8,7 @@ import { Card, Problem, Quiet } from '../parts/basics.js';
 import { Chart } from '../parts/chart.js';
 import { t } from '../texts.js';
 
-/** The part of a metric's spec or status that its type names, such as `resource`. */
+/** Returns the field of a metric's spec or status that matches its type, such as `resource`. */
 const sourceOf = metric => metric[metric.type.charAt(0).toLowerCase() + metric.type.slice(1)] ?? {};
 
 const nameOf = source => source.metric?.name ?? [source.container, source.name].filter(Boolean).join('/');
@@ -22,7 +22,7 @@ function chartOfMetric(metric, states, until) {
     format=${value => rounded(value) + (field === 'averageUtilization' ? '%' : '')} />`;
 }
 
-/** The load that it keeps in an annotation, where it was told to. That reaches further back than the kept revisions. */
+/** The load recorded in the HPA's annotation, if recording is enabled. It goes back further than the retained revisions. */
 function recordedLoads({ metadata }, until) {
   try {
     return Object.entries(JSON.parse(metadata.annotations['hpa.davit.io/history']).load).map(([name, { points }]) => html`

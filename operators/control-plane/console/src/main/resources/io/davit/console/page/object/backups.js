@@ -1,4 +1,4 @@
-// Runs of backups, each with the result of its test restore.
+// Backup runs and their verification results.
 import { html } from '../ui.js';
 import { kindById } from '../api/kinds.js';
 import { useTable } from '../api/live.js';
@@ -9,7 +9,7 @@ import { t } from '../texts.js';
 
 const RUNS = 'backupruns.davit.io';
 
-/** `[tone, word, details]`. A copy counts only when its test has passed. */
+/** Returns `[tone, word, details]`. A backup only counts as good once its test restore has passed. */
 function proofOf({ status = {} }) {
   const { verification, failure } = status;
   if (verification?.passed) return ['good', t.backups.verified, verification.message || t.backups.compared(verification.compared ?? 0)];

@@ -1,5 +1,5 @@
-// An object as YAML, with the managers of its fields in the margin and completion from its schema.
-// The text is in a plain textarea, which screen readers and phones know; the colours are in a copy behind it.
+// The YAML editor, with field managers in the margin and schema-based completion.
+// It uses a plain textarea, which works with screen readers and phones; syntax highlighting is drawn in a layer behind it.
 import { html, useAsync, useEffect, useMemo, useRef, useState } from '../ui.js';
 import { loadSchema } from '../api/schema.js';
 import { pathText, without } from '../model/changes.js';
@@ -8,12 +8,12 @@ import { Problem } from '../parts/basics.js';
 import { t } from '../texts.js';
 import { Review } from './review.js';
 
-/** Longer texts have no colours and no margin, so that typing stays quick. */
+/** Longer documents get no highlighting or margin, to keep typing responsive. */
 const MOST_DECORATED = 3000;
 const LINE_REM = 1.25;
 const MOST_CHOICES = 10;
 
-/** Edits that are not saved, by object. They outlast a visit to another view. */
+/** Unsaved edits by object, which survive navigation to another view. */
 const drafts = new Map();
 addEventListener('beforeunload', event => drafts.size > 0 && event.preventDefault());
 
@@ -63,9 +63,9 @@ export function Editor({ kind, object, at, isNew, focus, onSaved }) {
   const [reviewing, setReviewing] = useState(false);
   const schemaAt = useAsync(signal => loadSchema(kind, signal), [kind.id]).value ?? (() => undefined);
   const readOnly = Boolean(at) || !kind.verbs.includes(isNew ? 'create' : 'patch');
-  // with the caret in it, the text stands still
+  // do not update the text while it has focus
   const [held, setHeld] = useState();
-  // the answer to a write may come before the watch tells of it
+  // the response to a write may arrive before its watch event
   const [written, setWritten] = useState();
   const base = at ? object : draft?.base ?? newer(held ?? object, written);
   const original = useMemo(() => textOf(base), [base]);

@@ -8,7 +8,7 @@ import { t } from '../texts.js';
 
 export const lastSeen = event => event.series?.lastObservedTime ?? event.lastTimestamp ?? event.eventTime ?? event.metadata.creationTimestamp;
 
-/** `{events, loading, error}`, the newest first. The kubelet names a node by its name where others have a uid. */
+/** Returns `{events, loading, error}`, newest first. The kubelet references a node by its name instead of its UID. */
 export function useEvents(object, at, reason) {
   const { namespace = '', uid, name } = object.metadata;
   const about = object.kind === 'Node' ? `involvedObject.kind=Node,involvedObject.name=${name}` : `involvedObject.uid=${uid}`;

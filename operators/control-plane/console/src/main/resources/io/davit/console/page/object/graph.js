@@ -11,12 +11,12 @@ import { t } from '../texts.js';
 const MOST_DEPENDENTS = 40;
 const MOST_LEVELS = 8;
 
-/** After the first look at all kinds, only these and those that had a dependent are read again. */
+/** After the first scan of all kinds, only these and the kinds that had dependents are refreshed. */
 const USUAL_DEPENDENTS = ['pods', 'replicasets.apps', 'jobs.batch'];
 
 const nodeOf = (kind, { uid, name, namespace }) => ({ kind, uid, name, namespace });
 
-/** The objects at the top of all chains of owners, and by each uid on the way the nodes below it. */
+/** Finds the root owners, and the children of each UID on the way to them. */
 async function climb(kind, metadata, at, signal, found = { roots: [], below: new Map() }, level = 0) {
   const node = nodeOf(kind, metadata);
   let owned = false;
@@ -33,7 +33,7 @@ async function climb(kind, metadata, at, signal, found = { roots: [], below: new
   return found;
 }
 
-/** All objects of some kinds that have an owner, by the uid of each owner. */
+/** Lists the owned objects of some kinds, indexed by owner UID. */
 async function ownedObjects(kinds, namespace, at, signal) {
   const byOwner = new Map();
   await eachAtOnce(kinds, async kind => {
@@ -50,7 +50,7 @@ async function ownedObjects(kinds, namespace, at, signal) {
         }
       }
     } catch {
-      // a kind that the user may not list has no nodes
+      // skip kinds that the user cannot list
     }
   });
   return byOwner;

@@ -1,4 +1,4 @@
-// The log of a container, followed.
+// Follows a container's log.
 import { html, useLayoutEffect, useRef, useState, useTask } from '../ui.js';
 import { lines, request } from '../api/client.js';
 import { pathOfObject } from '../api/kinds.js';
@@ -9,7 +9,7 @@ import { t } from '../texts.js';
 export const KEPT_LINES = 5000;
 const DRAW_EVERY = 100;
 
-/** Colours and cursor movements of terminals. */
+/** ANSI escape sequences. */
 export const withoutEscapes = text => text.replace(/\x1b\[[0-9;?]*[A-Za-z]/g, '');
 
 export function useContainer({ metadata, spec }) {
@@ -20,7 +20,7 @@ export function useContainer({ metadata, spec }) {
   return [container, choice];
 }
 
-/** Text that stays scrolled to its end, unless the reader has scrolled away from there. */
+/** Text that auto-scrolls to its end, unless the user has scrolled up. */
 export function Output({ label, text, live }) {
   const box = useRef();
   const atEnd = useRef(true);

@@ -1,4 +1,4 @@
-// Before anything is saved: the server's dry run, and what to do about a conflict.
+// The review step before saving: a server-side dry run, and conflict resolution.
 import { html, useAction, useAsync, useEffect, useState } from '../ui.js';
 import { readObject } from '../api/live.js';
 import { rebased, write } from '../api/write.js';
@@ -49,7 +49,7 @@ export function Review({ kind, edit, title, onSaved, onClose }) {
   <//>`;
 }
 
-/** Makes an object as it was, or brings a deleted one back. */
+/** Restores a past state of an object, recreating it if it was deleted. */
 export function Restore({ kind, past, onClose }) {
   const current = useAsync(signal => readObject(kind, past.metadata.namespace, past.metadata.name, undefined, signal), []);
   if (current.loading) return null;

@@ -1,4 +1,4 @@
-// An object at a glance, and why it is as it is.
+// An object's summary and diagnosis.
 import { html, useState } from '../ui.js';
 import { url } from '../api/client.js';
 import { useClock } from '../api/time.js';
@@ -64,7 +64,7 @@ function Containers({ object: { spec, status = {} } }) {
     <${SimpleTable} label=${t.summary.containers} columns=${t.summary.containerColumns} rows=${[...(spec.initContainers ?? []), ...spec.containers].map(row)} /><//>`;
 }
 
-/** The scheduler's view is asked for only on request: it reads all pods and nodes. */
+/** The scheduling explanation is loaded on demand, because it lists all pods and nodes. */
 function Placement({ object: { metadata: { namespace, name }, spec }, at }) {
   const [open, setOpen] = useState(false);
   return html`<${Card} title=${t.why.placement} wide>

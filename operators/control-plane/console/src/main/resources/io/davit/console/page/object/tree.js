@@ -1,4 +1,4 @@
-// An object as a tree that folds.
+// An object as a collapsible tree.
 import { html, useState } from '../ui.js';
 import { t } from '../texts.js';
 

@@ -18,7 +18,7 @@ function countsOf({ kind, spec, status = {} }) {
   return { wanted: spec.replicas, all: status.replicas ?? 0, updated: status.updatedReplicas ?? 0, available: status.availableReplicas ?? 0 };
 }
 
-/** By the rules of `kubectl rollout status`. */
+/** Follows the logic of `kubectl rollout status`. */
 function progressOf(object, { wanted, all, updated, available }) {
   if (object.spec.paused) return t.rollout.paused;
   if ((object.status?.observedGeneration ?? 0) < object.metadata.generation) return t.rollout.unseen;

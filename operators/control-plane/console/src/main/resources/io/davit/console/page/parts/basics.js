@@ -1,10 +1,10 @@
-// Small parts of all views.
+// Basic components shared by all views.
 import { html, shared, useEffect, useLayoutEffect, useRef } from '../ui.js';
 import { kindOf } from '../api/kinds.js';
 import { adjust, objectLink, route } from '../route.js';
 import { t } from '../texts.js';
 
-/** The heading of a view, which also names the browser's tab. */
+/** A view's heading, which also sets the page title. */
 export function Heading({ title, above, note, children }) {
   useEffect(() => {
     document.title = t.pageTitle(title);
@@ -27,7 +27,7 @@ export function Problem({ error }) {
   return html`<p class="problem" role="alert">${error.message}</p>`;
 }
 
-/** What `show` makes of a result of useAsync, once it is there. */
+/** Renders a useAsync result with `show` once it has loaded. */
 export function Loaded({ state, show }) {
   if (state.error) return html`<${Problem} error=${state.error} />`;
   return state.value === undefined ? html`<${Quiet}>${t.loading}<//>` : show(state.value);
@@ -48,19 +48,19 @@ export function SimpleTable({ label, columns, rows, empty }) {
   </table></div>`;
 }
 
-/** Pairs of a name and a value; those without a value are left out. */
+/** Name-value pairs; pairs without a value are omitted. */
 export function Facts({ facts }) {
   return html`<dl class="facts">${facts.filter(([, value]) => value || value === 0).map(([name, value]) => html`<dt>${name}</dt><dd>${value}</dd>`)}</dl>`;
 }
 
-/** A link to what an object reference names. */
+/** A link to the target of an object reference. */
 export function Reference({ to, namespace = to.namespace }) {
   const kind = kindOf(to);
   const text = `${to.kind} ${to.name}`;
   return kind ? html`<a href=${objectLink(kind.id, kind.namespaced && namespace, to.name)}>${text}</a>` : text;
 }
 
-/** A modal dialog. The browser keeps the focus in it; it goes back to where it was afterwards. */
+/** A modal dialog. The browser traps the focus in it, and the focus is restored on close. */
 export function Dialog({ title, onClose, wide, children }) {
   const element = useRef();
   useLayoutEffect(() => {
@@ -82,7 +82,7 @@ export function Dialog({ title, onClose, wide, children }) {
 const notice = shared('');
 let noticeTimer;
 
-/** Says for a few seconds that something is done. */
+/** Shows a confirmation toast for a few seconds. */
 export function notify(text) {
   notice.set(text);
   clearTimeout(noticeTimer);

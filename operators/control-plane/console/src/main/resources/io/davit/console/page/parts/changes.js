@@ -11,7 +11,7 @@ import { Diff } from './diff.js';
 
 export const VERB_TONES = { created: 'good', deleted: 'bad', terminating: 'bad', changed: 'info' };
 
-/** Which program a controller is adds nothing to its name. */
+/** Omits the field manager for controllers, where it adds nothing to the user name. */
 export function authorOf({ user, manager }) {
   return user?.startsWith('system:') ? t.changes.author(user.replace(/^system:serviceaccount:/, '')) : t.changes.author(user, manager);
 }
@@ -20,7 +20,7 @@ export function PeopleOnly({ on, onChange }) {
   return html`<label class="check"><input type="checkbox" checked=${Boolean(on)} onChange=${event => onChange(event.target.checked)} />${t.changes.people}</label>`;
 }
 
-/** The difference of an object between two revisions. */
+/** The diff of an object between two revisions. */
 export function PastDiff({ kind, namespace, name, from, to }) {
   const states = useAsync(signal => Promise.all([from, to].map(at => readObject(kind, namespace, name, at, signal))), [from, to]);
   const show = ([before, after]) => html`<${Diff} kind=${kind} changes=${changesBetween(before ?? {}, after ?? {})} />`;

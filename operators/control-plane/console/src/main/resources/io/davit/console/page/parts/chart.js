@@ -1,4 +1,4 @@
-// Values over time.
+// Time series charts.
 import { html } from '../ui.js';
 import { shownTime } from '../api/time.js';
 import { useUsage } from '../api/usage.js';
@@ -9,10 +9,10 @@ import { Card, Quiet } from './basics.js';
 
 const SHORTEST_SPAN = 60_000;
 
-/** A sample of usage says nothing about a later time than this: a hidden tab takes none. */
+/** How long a usage sample stays valid. Hidden tabs take no samples, which leaves gaps. */
 const SAMPLE_HOLDS = 30_000;
 
-/** `[start, end, value]` for each point, in runs without a gap. */
+/** Returns `[start, end, value]` for each point, grouped into gapless runs. */
 function runsOf(points, until, holds) {
   const runs = [];
   points.forEach(([time, value], at) => {
@@ -32,7 +32,7 @@ export function Chart({ title, points, format, limit, until = Date.now(), holds 
   const from = Math.min(points[0][0], until - SHORTEST_SPAN);
   const values = points.map(([, value]) => value);
   const peak = Math.max(...values);
-  // a limit far above would flatten the line
+  // a much higher limit would flatten the line
   const showsLimit = limit?.value > 0 && limit.value <= 5 * peak;
   const top = Math.max(peak, showsLimit ? limit.value : 0) * 1.2 || 1;
   const x = time => (((time - from) / (until - from)) * 100).toFixed(2);
@@ -54,7 +54,7 @@ export function Chart({ title, points, format, limit, until = Date.now(), holds 
   </figure>`;
 }
 
-/** CPU and memory of a path of the metrics API, up to the moment that is shown. */
+/** CPU and memory charts for a metrics API path, up to the displayed time. */
 export function Usage({ path, limits = {} }) {
   const { samples, error } = useUsage(path);
   const past = shownTime.use();

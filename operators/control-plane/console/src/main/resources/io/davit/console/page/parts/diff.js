@@ -1,4 +1,4 @@
-// Changes of fields, as removed and added lines of YAML.
+// Renders field changes as removed and added YAML lines.
 import { html } from '../ui.js';
 import { pathText } from '../model/changes.js';
 import { toYaml } from '../model/yaml.js';
@@ -12,7 +12,7 @@ function linesOf(value) {
   return (typeof value === 'string' && value.includes('\n') ? value : toYaml(value)).replace(/\n$/, '').split('\n');
 }
 
-/** Both sides without the lines that they begin and end with alike. */
+/** Trims the leading and trailing lines that both sides share. */
 function differing(before, after) {
   let start = 0;
   while (start < before.length && before[start] === after[start]) start++;

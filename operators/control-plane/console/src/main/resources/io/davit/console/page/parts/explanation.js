@@ -1,10 +1,10 @@
-// What `davit explain` says: its first sentence, and the rest below it.
+// Renders the output of `davit explain`: the first sentence as a summary, and the rest as details.
 import { html, useAsync } from '../ui.js';
 import { ask } from '../api/client.js';
 import { t } from '../texts.js';
 import { Loaded, Preformatted } from './basics.js';
 
-/** Asks again when `version` changes. With `folded`, details are shown on request. */
+/** Reloads when `version` changes. With `folded`, the details start collapsed. */
 export function Explanation({ topic, query, version, folded, every }) {
   const answer = useAsync(signal => ask(topic, query, signal), [topic, JSON.stringify(query), version], every);
   const show = ({ text }) => {

@@ -1,4 +1,4 @@
-// The prompt of ":", as in k9s: a kind by any of its names, with a namespace after it; a view; or a search.
+// The ":" command palette, as in k9s. Accepts any name of a kind with an optional namespace, a view, or a search.
 import { html, submit, useState } from '../ui.js';
 import { kinds, titleOf } from '../api/kinds.js';
 import { go, link } from '../route.js';

@@ -1,4 +1,4 @@
-// The views, and all kinds.
+// The navigation sidebar: views and kinds.
 import { html } from '../ui.js';
 import { kindById, kinds, titleOf } from '../api/kinds.js';
 import { hasHistory } from '../api/time.js';
@@ -14,7 +14,7 @@ const EVERYDAY = {
 
 const isBuiltIn = group => !group.includes('.') || group.endsWith('.k8s.io');
 
-/** The views that this cluster has. */
+/** The views available for this cluster. */
 export function viewNames() {
   return ['overview', ...(hasHistory() ? ['timeline', 'compare'] : []), 'connection', 'policies', ...(kindById('backupruns.davit.io') ? ['backups'] : [])];
 }

@@ -1,4 +1,4 @@
-// A table of any length: only the rows in sight are in the document.
+// A virtualized table: only the visible rows are in the DOM.
 import { html, useLayoutEffect, useMemo, useRef, useState } from '../ui.js';
 import { useClock } from '../api/time.js';
 import { useKeys } from '../keys.js';
@@ -12,7 +12,7 @@ const SPARE_ROWS = 10;
 const WIDEST = 60;
 const STATUS_COLUMNS = ['Status', 'Phase', 'State', 'Type'];
 
-/** A cell of a server-side table, with a colour where it tells a state. */
+/** A cell of a server-side Table, coloured if it shows a status. */
 export function cellOf(column, value) {
   const text = value === null || value === undefined ? '' : typeof value === 'object' ? JSON.stringify(value) : String(value);
   const tone = STATUS_COLUMNS.includes(column.name) && toneOf(text);
@@ -21,13 +21,13 @@ export function cellOf(column, value) {
   return text === '<none>' ? html`<span class="quiet">${text}</span>` : text;
 }
 
-/** The server writes ages as of its answer. With the moment that they stand for, they go on counting. */
+/** The server formats ages at response time. Converting them to timestamps keeps them counting. */
 function momentOf({ name, type }, at) {
   if (name === 'Age') return row => row.created;
   return type === 'date' || name.endsWith(' Seen') ? row => row.received - millisOf(row.cells[at]) : undefined;
 }
 
-/** The columns to show: `value` is a row's cell, and `moment` the time that it stands for, if it is an age. */
+/** The columns to show: `value` returns a row's cell, and `moment` its timestamp if it is an age. */
 function columnsOf(definitions, withNamespace, wide) {
   const own = definitions.map((definition, at) => ({ ...definition, value: row => row.cells[at], moment: momentOf(definition, at) }))
     .filter(column => wide || !column.priority);
@@ -58,7 +58,7 @@ function matching(rows, filter) {
   });
 }
 
-/** Columns only grow, so that they stand still while rows change and scroll. */
+/** Column widths only grow, so that the layout stays stable while rows change and scroll. */
 function useWidths(columns, rows) {
   const widths = useRef(new Map()).current;
   return columns.map(column => {
@@ -68,7 +68,7 @@ function useWidths(columns, rows) {
   });
 }
 
-/** @param keys makes the view's shortcuts for the selected row */
+/** @param keys creates the view's shortcuts for the selected row */
 export function Table({ kind, label, table, filter, withNamespace, wide, keys }) {
   const now = useClock();
   const box = useRef();

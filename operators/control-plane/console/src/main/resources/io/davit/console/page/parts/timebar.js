@@ -1,4 +1,4 @@
-// The slider over the kept revisions.
+// The slider for selecting a past revision.
 import { html, useAsync, useEffect, useRef, useState } from '../ui.js';
 import { kept, refreshKept, shownTime, useTimeOf } from '../api/time.js';
 import { useKeys } from '../keys.js';
@@ -6,7 +6,7 @@ import { clock } from '../model/format.js';
 import { adjust, link } from '../route.js';
 import { t } from '../texts.js';
 
-/** While the slider is dragged, views are read anew at most this often. */
+/** Throttles reloads while the slider is dragged. */
 const SETTLE_AFTER = 120;
 
 export function RevisionSlider({ label, value, text, min, max, onChange }) {

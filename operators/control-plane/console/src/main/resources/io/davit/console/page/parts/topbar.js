@@ -1,4 +1,4 @@
-// The namespace, the way to everything, and who is signed in.
+// The top bar: namespace selector, command palette and account.
 import { html, submit, useAsync, useState } from '../ui.js';
 import { METADATA, exactly, json } from '../api/client.js';
 import { signOut } from '../api/session.js';
@@ -17,14 +17,14 @@ function switchTheme() {
   localStorage.setItem('theme', root.dataset.theme);
 }
 
-/** An object belongs to its own namespace, so choosing another one leads to the list. */
+/** An object belongs to one namespace, so selecting another namespace navigates to the list. */
 function chooseNamespace(ns) {
   const [view, kindId] = route.get().parts;
   if (view === 'object') go(link(['list', kindId], { ns }));
   else adjust({ ns });
 }
 
-/** Whoever may not list namespaces types the name. */
+/** Users who cannot list namespaces type the name instead. */
 function NamespaceChoice({ namespace, at }) {
   const names = useAsync(signal => json('/api/v1/namespaces', { accept: METADATA, query: exactly(at), signal }), [at], at ? 0 : 10_000);
   if (names.error?.code === 403) {

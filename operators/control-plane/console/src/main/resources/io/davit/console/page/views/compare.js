@@ -1,4 +1,4 @@
-// What changed between two revisions, object by object. The second one is that of the time bar.
+// Compares two revisions, object by object. The second revision is the one selected in the time bar.
 import { html, useAsync, useState } from '../ui.js';
 import { ask } from '../api/client.js';
 import { kindById } from '../api/kinds.js';

@@ -1,4 +1,4 @@
-// Whether something reaches something else, step by step.
+// Traces a connection step by step.
 import { html, submit } from '../ui.js';
 import { Heading, Quiet } from '../parts/basics.js';
 import { Explanation } from '../parts/explanation.js';

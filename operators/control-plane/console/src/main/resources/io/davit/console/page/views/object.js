@@ -18,7 +18,7 @@ import { Changes, PeopleOnly } from '../parts/changes.js';
 import { go, link, objectLink } from '../route.js';
 import { t } from '../texts.js';
 
-/** All kept revisions, also those after the moment that is shown. */
+/** All retained revisions, including those after the displayed one. */
 function History({ kind, namespace, name }) {
   const [people, setPeople] = useState(false);
   const changes = useChanges({ resource: kind.id, namespace, name, people });

@@ -1,4 +1,4 @@
-// The cluster or a namespace at a glance: what is not well, what is used, what has happened.
+// An overview of the cluster or a namespace: unhealthy objects, resource usage and recent changes.
 import { html } from '../ui.js';
 import { kindById, titleOf } from '../api/kinds.js';
 import { useTable } from '../api/live.js';
@@ -12,7 +12,7 @@ import { t } from '../texts.js';
 
 const MOST = 12;
 
-/** `{kind, table, troubles}`: the rows whose Status or Ready column says that something is not well. */
+/** Returns `{kind, table, troubles}`, where `troubles` are the rows whose Status or Ready column is unhealthy. */
 function useHealth(id, namespace, at) {
   const kind = kindById(id);
   const table = useTable(kind, { namespace, at });

@@ -1,4 +1,4 @@
-// What admission policies say about the objects that are there.
+// Admission policy results for existing objects.
 import { html, useAsync } from '../ui.js';
 import { ask } from '../api/client.js';
 import { Badge, Card, Heading, Loaded, Quiet, Reference, SimpleTable } from '../parts/basics.js';

@@ -8,10 +8,10 @@ import { t } from '../texts.js';
 
 const MOST = 300;
 
-/** It repeats the whole object, with the values of a Secret. */
+/** This annotation contains the whole object, including Secret values. */
 const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
 
-/** The labels and annotations that match; undefined unless each word is found somewhere. */
+/** Returns the matching labels and annotations, or undefined unless every word matches somewhere. */
 function match(kind, { name, namespace = '', labels = {}, annotations = {} }, words) {
   const title = `${kind.kind} ${namespace}/${name}`.toLowerCase();
   const pairs = [...Object.entries(labels), ...Object.entries(annotations)].filter(([key]) => key !== LAST_APPLIED).map(pair => pair.join('='));

@@ -1,4 +1,4 @@
-// What happened in a namespace, newest first.
+// The changes in a namespace, newest first.
 import { html } from '../ui.js';
 import { useChanges } from '../api/time.js';
 import { Heading } from '../parts/basics.js';
