@@ -4,4 +4,4 @@ name: davit-admission-webhooks
 version: '0.1.0-SNAPSHOT'
 appVersion: '0.1.0-SNAPSHOT'
 kubeVersion: '>=1.29.0-0'
-description: Evaluates admission policies for a cluster that it cannot lock out.
+description: An admission policy webhook with safeguards against locking out the cluster.

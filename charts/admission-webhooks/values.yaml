@@ -1,7 +1,7 @@
 policies:
-  # What follows when an object breaks a policy: Audit, Warn or Deny. A policy's own action or binding comes first.
+  # The default action on a policy violation: Audit, Warn or Deny. A policy's own action or binding takes precedence.
   action: Warn
-  # Ready-made policies: true, false, or an action of its own.
+  # Bundled policies: true, false, or an action that overrides the default.
   ready:
     cluster-admin-bindings: true
     escalating-rights: true
@@ -22,30 +22,30 @@ policies:
     resource-requests: true
     several-replicas: true
     wildcard-rights: true
-  # Of ready-made policies: registries, labels (both with commas between them) and podSecurityVersion.
+  # Parameters of the bundled policies: registries, labels (both comma-separated) and podSecurityVersion.
   parameters: {}
-  # Your own policies, bindings, parameters and exceptions, by any name: --set-file policies.files.team=team.yaml
+  # Your own policies, bindings, parameters and exceptions, under any key: --set-file policies.files.team=team.yaml
   files: {}
-  # What your own policies match, for the scan, and their parameters in the cluster: [{apiGroups: [""], resources: [configmaps]}]
+  # Resources that the service may read, to scan what your own policies match and to load their parameters: [{apiGroups: [""], resources: [configmaps]}]
   reads: []
 
-# What becomes of a write while the API server cannot ask: Ignore admits it, Fail refuses it until the watchdog acts.
+# What happens to a write while the webhook is unreachable: Ignore admits it; Fail rejects it until the watchdog unregisters the webhook.
 failurePolicy: Ignore
-# Never checked, beside kube-system, kube-node-lease and the release's own. Name those of the network and of whatever else pods need to start.
+# Namespaces to exempt, in addition to kube-system, kube-node-lease and the release's own. Add those of the CNI plugin and anything else that pods need to start.
 excludedNamespaces: []
 
-# Judges the objects that exist already. Its reports stay in the memory of each replica.
+# Periodically evaluates existing objects. Each replica keeps its reports in memory.
 scan:
   enabled: true
   interval: 1h
   maxResultsPerNamespace: 500
   maxResults: 10000
 
-# Withdraws the webhooks when the API server has not reached them for its patience.
+# Unregisters the webhooks if the API server cannot reach them for longer than patience.
 watchdog:
   enabled: true
   patience: 30s
-  # It then starts while the network of pods is down. By default only with failurePolicy Fail.
+  # Lets the watchdog start while the pod network is down. Defaults to true only with failurePolicy Fail.
   hostNetwork: null
   resources:
     requests:
@@ -55,37 +55,37 @@ watchdog:
       memory: 256Mi
 
 webhooks:
-  # false leaves only the scan.
+  # Set to false to run only the scan.
   enabled: true
   port: 9443
-  # By default the service makes its certificate itself, and renews it.
+  # Use cert-manager for the serving certificate. By default the service generates and renews its own.
   certManager:
     enabled: false
-    # By default an Issuer of the release's own.
+    # Defaults to an Issuer that the release creates.
     issuerRef: {}
 
 # Shared with a parent chart and its other subcharts.
 global:
-  # Comes before image.repository, such as registry.example.com/team.
+  # Registry prefix for image.repository, such as registry.example.com/team.
   imageRegistry: ""
   # Added to imagePullSecrets. Names, or objects with a name.
   imagePullSecrets: []
-  # Used where priorityClassName is empty.
+  # Used if priorityClassName is empty.
   priorityClassName: ""
   # Merged with commonLabels.
   commonLabels: {}
 
 image:
   repository: davit-admission-webhooks
-  # By default the chart's appVersion.
+  # Defaults to the chart's appVersion.
   tag: ""
-  # Such as sha256:…; it takes precedence over the tag.
+  # Image digest (sha256:…). Takes precedence over the tag.
   digest: ""
   pullPolicy: IfNotPresent
 imagePullSecrets: []
 
 replicas: 2
-# Of the Deployment. By default a new replica is ready before an old one stops.
+# The Deployment's update strategy. By default a new replica is ready before an old one stops.
 strategy: {}
 podDisruptionBudget:
   enabled: true
@@ -94,7 +94,7 @@ podDisruptionBudget:
   # maxUnavailable: 1
 priorityClassName: ""
 
-# Further variables, such as those with a valueFrom.
+# Additional environment variables. Entries may use valueFrom.
 env: []
 javaOptions: -XX:MaxRAMPercentage=60
 
@@ -103,7 +103,7 @@ rbac:
 
 serviceAccount:
   create: true
-  # By default the release's name.
+  # Defaults to a name derived from the release name.
   name: ""
   annotations: {}
 
@@ -113,18 +113,18 @@ managementPort: 8081
 metrics:
   enabled: true
 
-# For the Prometheus operator, in place of the annotations.
+# Create a ServiceMonitor for the Prometheus Operator instead of the annotations.
 serviceMonitor:
   enabled: false
   interval: 30s
   labels: {}
 
-# For the Prometheus operator, too: the alerts in the chart's files/alerts.
+# Create a PrometheusRule with the alerts in the chart's files/alerts. Requires the Prometheus Operator.
 alerts:
   enabled: false
   labels: {}
 
-# For Grafana's sidecar: a ConfigMap with each dashboard in the chart's files/dashboards.
+# Create a ConfigMap for each dashboard in the chart's files/dashboards, for Grafana's sidecar to load.
 dashboards:
   enabled: false
   labels:
@@ -139,7 +139,7 @@ resources:
 
 podSecurityContext:
   runAsNonRoot: true
-  # null where the cluster chooses one, as OpenShift does.
+  # Set to null if the cluster assigns the UID, as OpenShift does.
   runAsUser: 1000
   seccompProfile:
     type: RuntimeDefault
@@ -159,5 +159,5 @@ topologySpreadConstraints: []
 
 # Labels for every object and pod of the release. They never change a selector.
 commonLabels: {}
-# Further manifests, as objects or strings. They are not evaluated as templates.
+# Additional manifests, as objects or strings. They are not evaluated as templates.
 extraObjects: []

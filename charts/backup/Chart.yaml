@@ -4,4 +4,4 @@ name: davit-backup
 version: '0.1.0-SNAPSHOT'
 appVersion: '0.1.0-SNAPSHOT'
 kubeVersion: '>=1.30.0-0'
-description: Backs up objects and application data, restores each backup for a test, and brings back what was lost.
+description: Backs up and restores objects and application data, and verifies each backup with a test restore.

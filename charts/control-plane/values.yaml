@@ -1,27 +1,27 @@
 global:
-  # What comes before the name of the image, such as registry.example.com/davit.
+  # Registry prefix for the image, such as registry.example.com/davit.
   imageRegistry: ""
   # Added to imagePullSecrets. Names, or objects with a name.
   imagePullSecrets: []
-  # Used where priorityClassName is empty.
+  # Used if priorityClassName is empty.
   priorityClassName: ""
   # Merged with commonLabels.
   commonLabels: {}
 
 image:
   repository: davit
-  # By default the chart's appVersion.
+  # Defaults to the chart's appVersion.
   tag: ""
-  # Such as sha256:…; it takes precedence over the tag.
+  # Image digest (sha256:…). Takes precedence over the tag.
   digest: ""
   pullPolicy: IfNotPresent
 imagePullSecrets: []
 
 # Simulated nodes. With 0, pods of the virtual cluster stay Pending.
 nodes: 1
-# Further flags of davit up, such as --keep-history=1h.
+# Additional flags for davit up, such as --keep-history=1h.
 extraArgs: []
-# Further variables, such as those with a valueFrom.
+# Additional environment variables. Entries may use valueFrom.
 env: []
 javaOptions: -XX:MaxRAMPercentage=60
 
@@ -29,22 +29,22 @@ service:
   type: ClusterIP
   port: 443
   annotations: {}
-# The domain of the cluster around, for the Service's name in the certificate.
+# The host cluster's DNS domain, for the Service's name in the certificate.
 clusterDomain: cluster.local
-# Further names and addresses for the certificate, such as a load balancer's.
+# Additional host names and IP addresses for the certificate, such as a load balancer's.
 tlsSans: []
 
 kubeconfig:
-  # The server in the Secret with the administrator's kubeconfig. By default the Service; another host must be in tlsSans.
+  # The server URL in the admin kubeconfig Secret. Defaults to the Service; any other host must be listed in tlsSans.
   server: ""
 
 persistence:
-  # false loses objects and certificates with the pod.
+  # If false, objects and certificates are lost when the pod is deleted.
   enabled: true
   size: 5Gi
-  # By default the cluster's default class.
+  # Defaults to the cluster's default StorageClass.
   storageClassName: ""
-  # What becomes of the volume with helm uninstall: Retain or Delete.
+  # What happens to the volume on helm uninstall: Retain or Delete.
   whenDeleted: Retain
 
 networkPolicy:
@@ -62,7 +62,7 @@ resources:
 
 podSecurityContext:
   runAsNonRoot: true
-  # null where the cluster chooses them, as OpenShift does.
+  # Set to null if the cluster assigns the IDs, as OpenShift does.
   runAsUser: 1000
   fsGroup: 1000
   fsGroupChangePolicy: OnRootMismatch
@@ -87,5 +87,5 @@ topologySpreadConstraints: []
 
 # Labels for every object and pod of the release. They never change a selector.
 commonLabels: {}
-# Further manifests, as objects or strings. They are not evaluated as templates.
+# Additional manifests, as objects or strings. They are not evaluated as templates.
 extraObjects: []

@@ -4,4 +4,4 @@ name: davit-etcd-snapshot
 version: '0.1.0-SNAPSHOT'
 appVersion: '0.1.0-SNAPSHOT'
 kubeVersion: '>=1.30.0-0'
-description: Keeps snapshots of etcd with every change after them, and restores each for a test.
+description: Takes etcd snapshots with point-in-time recovery, and verifies each with a test restore.

@@ -4,4 +4,4 @@ name: davit-hpa
 version: '0.1.0-SNAPSHOT'
 appVersion: '0.1.0-SNAPSHOT'
 kubeVersion: '>=1.29.0-0'
-description: Scales workloads as their HorizontalPodAutoscalers say, in place of kube-controller-manager.
+description: A HorizontalPodAutoscaler controller that replaces the one in kube-controller-manager.

@@ -3,7 +3,7 @@ name: davit-operators
 version: '0.1.0-SNAPSHOT'
 appVersion: '0.1.0-SNAPSHOT'
 kubeVersion: '>=1.30.0-0'
-description: Davit's operators for backups, snapshots of etcd and autoscaling, and its admission webhook service.
+description: Davit's operators for backups, etcd snapshots and autoscaling, and its admission webhook service.
 dependencies:
 - name: davit-backup
   alias: backup

@@ -20,7 +20,7 @@ metadata:
   name: {{ $name }}-policies
   namespace: {{ toYaml .Release.Namespace }}
   labels: {{- include "davit.labels" . | nindent 4 }}
-# As bytes, so that a file in any encoding arrives as it was saved.
+# Stored as binary data, so that files in any encoding are preserved.
 binaryData:
   {{- range $file, $text := .Values.policies.files }}
   {{ $file | quote }}: {{ b64enc $text | quote }}
@@ -38,7 +38,7 @@ spec:
     {{- with .Values.strategy }}
     {{- toYaml . | nindent 4 }}
     {{- else }}
-    # A replica with a wrong policy does not start, and then none of the old ones is stopped.
+    # A replica with an invalid policy fails to start, so the old replicas keep running.
     rollingUpdate:
       maxUnavailable: 0
       maxSurge: 1
@@ -86,7 +86,7 @@ spec:
             path: /actuator/health/liveness
             port: management
           timeoutSeconds: 3
-        # The port opens when policies, parameters and the certificate are there. The trial that follows needs a ready pod.
+        # The port opens once policies, parameters and the certificate are loaded. The connectivity check that follows needs a ready pod.
         readinessProbe:
           tcpSocket:
             port: {{ ternary "webhook" "management" $webhooks.enabled }}

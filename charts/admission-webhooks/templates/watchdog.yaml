@@ -38,7 +38,7 @@ spec:
       volumes:
       - name: tmp
         emptyDir: {}
-      # It runs on nodes that wait for their network, and leaves a lost node quickly.
+      # Tolerates nodes whose network is not ready, and is evicted quickly from an unreachable node.
       tolerations:
       - {key: node.kubernetes.io/not-ready, operator: Exists}
       - {key: node.kubernetes.io/network-unavailable, operator: Exists}
@@ -95,7 +95,7 @@ metadata:
   namespace: {{ toYaml .Release.Namespace }}
   labels: {{- $labels | nindent 4 }}
 rules:
-# A dry run tells whether the API server reaches the webhooks.
+# A dry-run request checks that the API server can reach the webhooks.
 - apiGroups: [coordination.k8s.io]
   resources: [leases]
   verbs: [create]

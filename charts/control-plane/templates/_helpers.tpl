@@ -1,7 +1,7 @@
-{{- /* Each release is a cluster, and everything is called as the release is. A Service's name must start with a letter. */}}
+{{- /* Each release is one cluster, and its objects are named after the release. A Service's name must start with a letter. */}}
 {{- define "controlPlane.name" -}}
 {{- if not (regexMatch "^[a-z]([-a-z0-9]{0,50}[a-z0-9])?$" .Release.Name) }}
-{{- fail "the release's name becomes a Service's: it must start with a letter, have no dots, and at most 52 characters" }}
+{{- fail "the release name is used as a Service name: it must start with a letter, have no dots, and have at most 52 characters" }}
 {{- end }}
 {{- .Release.Name }}
 {{- end }}

@@ -1,4 +1,4 @@
-{{- /* The server fills the Secret, and has no other right in this cluster. It is made here so that helm uninstall deletes it. */}}
+{{- /* The server populates this Secret and has no other permissions in the host cluster. It is created here so that helm uninstall deletes it. */}}
 {{- $name := include "controlPlane.name" . -}}
 apiVersion: v1
 kind: Secret

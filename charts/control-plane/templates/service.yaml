@@ -9,7 +9,7 @@ spec:
   type: {{ .Values.service.type }}
   selector:
     {{- include "controlPlane.selector" . | nindent 4 }}
-    # A further replica would be another cluster, with objects of its own.
+    # A second replica would be a separate cluster with its own objects.
     statefulset.kubernetes.io/pod-name: {{ include "controlPlane.name" . }}-0
   ports:
   - name: https

@@ -10,7 +10,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata: {{- include "controlPlane.metadata" . | nindent 2 }}
 spec:
-  # The embedded store has one server.
+  # The embedded store supports only one server.
   replicas: 1
   serviceName: {{ $name | quote }}
   selector:
@@ -40,7 +40,7 @@ spec:
         - up
         - --bind-address=0.0.0.0
         - --nodes={{ .Values.nodes }}
-        # The users of the virtual cluster get no port of the pod.
+        # Users of the virtual cluster must not be able to open ports on the pod.
         - --load-balancer-range=none
         - {{ printf "--tls-san=%s" (join "," $names) | quote }}
         - --kubeconfig-secret={{ $name }}-kubeconfig

@@ -5,31 +5,31 @@
     for: 5m
     labels: {severity: critical}
     annotations:
-      summary: No write is checked by the admission policies.
-      description: No replica runs, or the API server does not reach any. The replicas' logs have the API server's reason.
+      summary: Admission policies are not being enforced.
+      description: No replica is running, or the API server cannot reach any. See the replicas' logs for the API server's error.
   - alert: AdmissionWebhooksFailOpen
     expr: sum by (name) (increase(apiserver_admission_webhook_fail_open_count{name=~".*policies.admission.davit.io"}[10m])) > 0
     labels: {severity: warning}
     annotations:
-      summary: The API server has admitted writes without an answer of {{ $labels.name }}.
-      description: The next scan finds the objects that break a policy.
+      summary: The API server admitted writes without a response from {{ $labels.name }}.
+      description: The next scan will report any objects that violate a policy.
   - alert: AdmissionPolicySlow
     expr: histogram_quantile(0.99, sum by (policy, le) (rate(davit_admission_policy_check_duration_seconds_bucket[10m]))) > 0.1
     for: 15m
     labels: {severity: warning}
     annotations:
       summary: The policy {{ $labels.policy }} takes more than 100 ms.
-      description: Every write that it matches waits for it, and the API server gives up after 3 seconds.
+      description: It delays every matching write, and the API server times out after 3 seconds.
   - alert: AdmissionScanIncomplete
     expr: max(davit_admission_scan_missed_resources) > 0
     for: 15m
     labels: {severity: warning}
     annotations:
-      summary: The scan cannot list all that the policies match.
-      description: The replicas' logs name the resources. Add them to the value policies.reads.
+      summary: The scan cannot list some of the resources that the policies match.
+      description: See the replicas' logs for the resources, and add them to the chart value policies.reads.
   - alert: PolicyExceptionEndsSoon
     expr: (min by (exception) (davit_admission_exception_end_timestamp_seconds) - time()) > 0 < 7 * 86400
     labels: {severity: info}
     annotations:
-      summary: The exception {{ $labels.exception }} ends within a week.
-      description: Its objects are then judged like all others, new pods of its workloads included.
+      summary: The exception {{ $labels.exception }} expires within a week.
+      description: The policies will then apply to its objects again, including new pods of its workloads.

@@ -1,4 +1,4 @@
-# The operators use a location's Secrets and their own credentials on behalf of whoever writes it.
+# The operators use a location's Secrets, and their own credentials, on behalf of the location's author.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:

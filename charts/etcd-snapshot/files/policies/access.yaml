@@ -1,4 +1,4 @@
-# A snapshot has every Secret of a cluster, and the operator may reach etcd where its users cannot: they need the right to have it connect.
+# A snapshot contains every Secret in a cluster, and the operator may have network access to etcd that its users lack. Users therefore need explicit permission.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -16,7 +16,7 @@ spec:
   - name: spec-changes
     expression: oldObject == null || object.spec != oldObject.spec
   validations:
-  # Without a namespace: a role in one, such as its administrator's, is not enough.
+  # Checked at cluster scope: a namespaced role, such as a namespace admin's, is not enough.
   - expression: authorizer.group('davit.io').resource('etcdsnapshots').check('connect').allowed()
     message: >-
       whoever has the operator connect to etcd, or restore its data, needs a ClusterRoleBinding to the verb connect for
@@ -27,7 +27,7 @@ spec:
       || authorizer.group('').resource('secrets').namespace(object.metadata.namespace).check('get').allowed()
     message: 'spec.etcd.secretRef: whoever names a Secret must be allowed to get the secrets of its namespace'
     reason: Forbidden
-  # The operator writes into claims through pods, whose image anybody may name.
+  # The operator writes to PVCs through pods whose image the user can choose.
   - expression: >-
       !has(object.spec.members)
       || authorizer.group('').resource('pods').namespace(object.metadata.namespace).check('create').allowed()

@@ -1,4 +1,4 @@
-{{- /* What the chosen policies need, and no more. */}}
+{{- /* Grants only the permissions that the selected policies need. */}}
 {{- if .Values.rbac.create }}
 {{- $name := printf "%s-policies" (include "davit.clusterName" .) }}
 {{- $own := values .Values.policies.files | join "\n" | replace "\x00" "" }}
@@ -36,7 +36,7 @@ rules:
   verbs: [create]
 {{- end }}
 {{- if contains "ApplyConfiguration" $own }}
-# The schema says how lists are merged.
+# CRD schemas define how lists are merged.
 - apiGroups: [apiextensions.k8s.io]
   resources: [customresourcedefinitions]
   verbs: [get]

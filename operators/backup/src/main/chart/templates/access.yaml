@@ -1,4 +1,4 @@
-{{- /* Of several releases in a cluster, the one that installs the definitions has the rules for them, too. */}}
+{{- /* If several releases share a cluster, the one that installs the CRDs also installs their admission policies. */}}
 {{- if .Values.crds.install }}
 {{ include "davit.labeled" (list . (.Files.Get "files/policies/access.yaml")) }}
 {{- end }}

@@ -100,7 +100,7 @@ spec:
   selector:
     app.kubernetes.io/name: davit-control-plane
     app.kubernetes.io/instance: "blue"
-    # A further replica would be another cluster, with objects of its own.
+    # A second replica would be a separate cluster with its own objects.
     statefulset.kubernetes.io/pod-name: blue-0
   ports:
   - name: https
@@ -119,7 +119,7 @@ metadata:
     app.kubernetes.io/name: davit-control-plane
     app.kubernetes.io/version: 0.1.0-SNAPSHOT
 spec:
-  # The embedded store has one server.
+  # The embedded store supports only one server.
   replicas: 1
   serviceName: "blue"
   selector:
@@ -151,7 +151,7 @@ spec:
         - up
         - --bind-address=0.0.0.0
         - --nodes=1
-        # The users of the virtual cluster get no port of the pod.
+        # Users of the virtual cluster must not be able to open ports on the pod.
         - --load-balancer-range=none
         - "--tls-san=blue,blue.strict,blue.strict.svc,blue.strict.svc.cluster.local,blue.example.com"
         - --kubeconfig-secret=blue-kubeconfig

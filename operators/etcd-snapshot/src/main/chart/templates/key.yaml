@@ -1,4 +1,4 @@
-{{- /* The key of the operator's own location is in the operator's namespace, which may not be among those that it watches. */}}
+{{- /* The key of the default location is in the operator's namespace, which may not be a watched namespace. */}}
 {{- if and .Values.rbac.create .Values.watchNamespaces }}
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role

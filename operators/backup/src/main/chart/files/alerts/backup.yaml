@@ -7,20 +7,20 @@
     for: 10m
     labels: {severity: critical}
     annotations:
-      summary: The newest verified copy of {{ $labels.namespace }}/{{ $labels.backup }} is {{ $value | humanizeDuration }} old.
-      description: kubectl get backupruns -n {{ $labels.namespace }} shows what became of the last runs.
+      summary: The latest verified backup of {{ $labels.namespace }}/{{ $labels.backup }} is {{ $value | humanizeDuration }} old.
+      description: kubectl get backupruns -n {{ $labels.namespace }} shows the status of recent runs.
   - alert: BackupFailed
     expr: increase(davit_backup_runs_total{result=~"failed|different"}[1h]) > 0
     labels: {severity: warning}
     annotations:
-      summary: A run of the backup {{ $labels.namespace }}/{{ $labels.backup }} has no good copy.
-      description: kubectl describe backupruns -n {{ $labels.namespace }} tells why.
+      summary: A run of the backup {{ $labels.namespace }}/{{ $labels.backup }} failed or did not pass verification.
+      description: See kubectl describe backupruns -n {{ $labels.namespace }} for the cause.
   - alert: BackupPartial
     expr: increase(davit_backup_runs_total{result="partial"}[1h]) > 0
     labels: {severity: warning}
     annotations:
-      summary: A run of the backup {{ $labels.namespace }}/{{ $labels.backup }} lacks resources that were unavailable.
-      description: status.missing of the BackupRun names them. Check their APIService or conversion webhook.
+      summary: A run of the backup {{ $labels.namespace }}/{{ $labels.backup }} is missing resources that were unavailable.
+      description: They are listed in the BackupRun's status.missing. Check their APIService or conversion webhook.
   - alert: BackupMissedRuns
     expr: >-
       max by (namespace, backup) (davit_backup_missed_runs)
@@ -36,12 +36,12 @@
     for: 1h
     labels: {severity: warning}
     annotations:
-      summary: The copies of {{ $labels.namespace }}/{{ $labels.backup }} have less than half of their usual size.
+      summary: The backups of {{ $labels.namespace }}/{{ $labels.backup }} are less than half their usual size.
       description: Something may have been deleted, or is no longer selected.
   - alert: BackupOperatorDown
     expr: absent(leader_election_master_status == 1 and on (job, instance) davit_backup_operator)
     for: 15m
     labels: {severity: critical}
     annotations:
-      summary: No replica of the backup operator acts.
-      description: Nothing is backed up.
+      summary: The backup operator has no active replica.
+      description: No backups are being taken.

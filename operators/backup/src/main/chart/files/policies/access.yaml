@@ -1,4 +1,4 @@
-# The operator may read and write everything, those who ask it for something may not: they need the rights to what they name.
+# The operator can read and write everything. To prevent privilege escalation, its users need their own permissions for whatever they reference.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -20,7 +20,7 @@ spec:
     expression: object.metadata.namespace
   - name: sources
     expression: 'has(object.spec.sources) ? object.spec.sources : []'
-  # Whoever has a permission everywhere needs no check for each namespace.
+  # A cluster-wide permission makes the per-namespace checks unnecessary.
   - name: lists
     expression: authorizer.group('*').resource('*').check('list').allowed()
   - name: creates
@@ -37,7 +37,7 @@ spec:
     expression: >-
       variables.sources.filter(s, has(s.command))
       .map(s, [string(has(s.command.namespace) ? s.command.namespace : variables.home), string(s.command.name)])
-  # The first volume or command of a namespace stands for all others there.
+  # Only the first volume or command in each namespace needs to be checked.
   - name: volumeNamespaces
     expression: variables.volumes.filter(v, variables.volumes.filter(w, w[0] == v[0])[0] == v).map(v, v[0])
   - name: commandNamespaces

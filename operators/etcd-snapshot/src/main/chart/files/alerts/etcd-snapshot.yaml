@@ -7,25 +7,25 @@
     for: 10m
     labels: {severity: critical}
     annotations:
-      summary: The newest verified snapshot of {{ $labels.namespace }}/{{ $labels.schedule }} is {{ $value | humanizeDuration }} old.
-      description: kubectl get etcdsnapshots -n {{ $labels.namespace }} shows what became of the last ones.
+      summary: The latest verified snapshot of {{ $labels.namespace }}/{{ $labels.schedule }} is {{ $value | humanizeDuration }} old.
+      description: kubectl get etcdsnapshots -n {{ $labels.namespace }} shows the status of recent snapshots.
   - alert: EtcdChangesNotKept
     expr: min by (namespace, schedule) (davit_etcd_changes_age_seconds) > 60
     for: 1m
     labels: {severity: critical}
     annotations:
-      summary: Changes of etcd are not kept since {{ $value | humanizeDuration }} by {{ $labels.namespace }}/{{ $labels.schedule }}.
-      description: If etcd is lost now, they are lost, too. kubectl describe etcdsnapshotschedules -n {{ $labels.namespace }} tells why.
+      summary: The schedule {{ $labels.namespace }}/{{ $labels.schedule }} has not recorded etcd changes for {{ $value | humanizeDuration }}.
+      description: These changes cannot be recovered if etcd is lost. See kubectl describe etcdsnapshotschedules -n {{ $labels.namespace }} for the cause.
   - alert: EtcdSnapshotFailed
     expr: increase(davit_etcd_snapshots_total{result=~"failed|different"}[1h]) > 0
     labels: {severity: warning}
     annotations:
-      summary: A snapshot of {{ $labels.namespace }}/{{ $labels.schedule }} is not good.
-      description: kubectl describe etcdsnapshots -n {{ $labels.namespace }} tells why.
+      summary: A snapshot of {{ $labels.namespace }}/{{ $labels.schedule }} failed or did not pass verification.
+      description: See kubectl describe etcdsnapshots -n {{ $labels.namespace }} for the cause.
   - alert: EtcdSnapshotOperatorDown
     expr: absent(leader_election_master_status == 1 and on (job, instance) davit_etcd_snapshot_operator)
     for: 15m
     labels: {severity: critical}
     annotations:
-      summary: No replica of the etcd snapshot operator acts.
-      description: No snapshots are taken, and no changes are kept.
+      summary: The etcd snapshot operator has no active replica.
+      description: No snapshots are being taken, and no changes are being recorded.

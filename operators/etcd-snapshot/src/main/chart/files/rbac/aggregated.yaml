@@ -1,5 +1,5 @@
 # Which built-in roles get access to which CRDs.
 view: [backuplocations.davit.io, etcdmaintenances.davit.io, etcdrestores.davit.io, etcdsnapshots.davit.io, etcdsnapshotschedules.davit.io]
-# None: a snapshot has every Secret of a cluster, and a BackupLocation decides who receives it.
+# None: a snapshot contains every Secret in a cluster, and a BackupLocation decides who receives it.
 edit: []
 admin: []

@@ -5,7 +5,7 @@
     for: 10m
     labels: {severity: warning}
     annotations:
-      summary: The HPA operator does nothing.
+      summary: The HPA operator is not scaling workloads.
       description: >-
         Another controller scales this cluster's workloads. Start kube-controller-manager with
         --controllers=*,-horizontal-pod-autoscaler-controller, or uninstall the operator.
@@ -14,7 +14,7 @@
     for: 5m
     labels: {severity: critical}
     annotations:
-      summary: No replica of the HPA operator acts.
+      summary: The HPA operator has no active replica.
       description: Workloads are not scaled.
   - alert: HpaWithoutMetrics
     expr: >-
@@ -23,8 +23,8 @@
     for: 15m
     labels: {severity: warning}
     annotations:
-      summary: "{{ $value | humanizePercentage }} of decisions about replicas fail."
-      description: kubectl describe hpa tells why, in the condition ScalingActive.
+      summary: "{{ $value | humanizePercentage }} of scaling decisions fail."
+      description: See the ScalingActive condition in kubectl describe hpa for the cause.
   - alert: HpaSlow
     expr: >-
       histogram_quantile(0.99,
@@ -32,5 +32,5 @@
     for: 15m
     labels: {severity: warning}
     annotations:
-      summary: Decisions about replicas take {{ $value | humanizeDuration }}.
-      description: The API server, or a source of metrics, answers slowly.
+      summary: Scaling decisions take {{ $value | humanizeDuration }}.
+      description: The API server or a metrics source is responding slowly.

@@ -1,4 +1,4 @@
-# What policies about pods have in common: they look at pods and at everything that describes some.
+# The shared part of all pod policies, which match pods and every resource with a pod template.
 matchConstraints:
   resourceRules:
   - apiGroups: [""]
@@ -13,7 +13,7 @@ matchConstraints:
     apiVersions: ["v1"]
     operations: ["CREATE", "UPDATE"]
     resources: ["jobs", "cronjobs"]
-# What was there before the policy can still be scaled, relabelled and deleted.
+# Objects that predate the policy can still be scaled, relabelled and deleted.
 matchConditions:
 - name: describes-pods-anew
   expression: >-

@@ -18,7 +18,7 @@ class ChartTest extends ChartContract {
     static final Path CHART = Path.of("../charts/admission-webhooks");
 
     ChartTest() {
-        super(CHART, "1.29", "Evaluates admission policies for a cluster that it cannot lock out.");
+        super(CHART, "1.29", "An admission policy webhook with safeguards against locking out the cluster.");
     }
 
     @Test

@@ -3,7 +3,7 @@ kind: ValidatingAdmissionPolicy
 metadata:
   name: cluster-admin-bindings
   annotations:
-    kubernetes.io/description: Nobody new becomes an administrator of the whole cluster, and everybody least of all.
+    kubernetes.io/description: Bindings must not grant cluster-admin cluster-wide, or grant any role to all users.
 spec:
   matchConstraints:
     resourceRules:
@@ -12,15 +12,15 @@ spec:
       operations: ["CREATE", "UPDATE"]
       resources: ["rolebindings", "clusterrolebindings"]
   matchConditions:
-  # The bindings that Kubernetes brings are its own.
+  # Kubernetes' default bindings are exempt.
   - name: not-by-kubernetes
     expression: request.userInfo.username != 'system:apiserver'
   - name: changes-subjects
     expression: oldObject == null || object.?subjects != oldObject.?subjects
   validations:
   - expression: object.kind != 'ClusterRoleBinding' || object.roleRef.name != 'cluster-admin'
-    message: the role cluster-admin must not be bound in the whole cluster
+    message: the role cluster-admin must not be bound cluster-wide
   - expression: >-
       object.?subjects.orValue([]).all(s, !(s.name in ['system:anonymous', 'system:unauthenticated',
       'system:authenticated', 'system:serviceaccounts']))
-    message: roles must not be bound to everybody
+    message: roles must not be bound to all users

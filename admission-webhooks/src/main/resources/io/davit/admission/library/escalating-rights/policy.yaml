@@ -3,7 +3,7 @@ kind: ValidatingAdmissionPolicy
 metadata:
   name: escalating-rights
   annotations:
-    kubernetes.io/description: Nobody gets rights with which one can take all others.
+    kubernetes.io/description: Roles must not grant permissions that allow privilege escalation.
 spec:
   matchConstraints:
     resourceRules:
@@ -12,14 +12,14 @@ spec:
       operations: ["CREATE", "UPDATE"]
       resources: ["roles", "clusterroles"]
   matchConditions:
-  # The roles that Kubernetes brings are its own.
+  # Kubernetes' default roles are exempt.
   - name: not-by-kubernetes
     expression: request.userInfo.username != 'system:apiserver'
   - name: changes-rules
     expression: oldObject == null || object.?rules != oldObject.?rules
   validations:
   - expression: object.?rules.orValue([]).all(r, !r.verbs.exists(v, v in ['escalate', 'bind', 'impersonate']))
-    message: the verbs escalate, bind and impersonate give all rights
+    message: the verbs escalate, bind and impersonate allow privilege escalation
   - expression: >-
       object.?rules.orValue([]).all(r, !r.?resources.orValue([]).exists(e, e in ['serviceaccounts/token', 'nodes/proxy']))
-    message: the resources serviceaccounts/token and nodes/proxy give the rights of others
+    message: the resources serviceaccounts/token and nodes/proxy allow acting with other identities' permissions

@@ -3,7 +3,7 @@ kind: ValidatingAdmissionPolicy
 metadata:
   name: external-addresses
   annotations:
-    kubernetes.io/description: No Service can take the traffic of an address that is not its own (CVE-2020-8554).
+    kubernetes.io/description: Services must not set externalIPs, which can intercept traffic to other addresses (CVE-2020-8554).
 spec:
   matchConstraints:
     resourceRules:

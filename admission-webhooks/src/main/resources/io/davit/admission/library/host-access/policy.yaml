@@ -4,7 +4,7 @@ metadata:
   name: host-access
   annotations:
     kubernetes.io/description: >-
-      Pods don't use their node's network, processes, files or ports (a part of pod-security-baseline, to enforce first).
+      Pods must not use host namespaces, paths or ports (a subset of pod-security-baseline, to enforce first).
 spec:
   validations:
   - expression: >-

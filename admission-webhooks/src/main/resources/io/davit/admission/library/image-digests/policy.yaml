@@ -3,8 +3,8 @@ kind: ValidatingAdmissionPolicy
 metadata:
   name: image-digests
   annotations:
-    kubernetes.io/description: What runs is exactly what was tested, whoever moves a tag.
+    kubernetes.io/description: Images must be pinned by digest, so that moving a tag cannot change what runs.
 spec:
   validations:
   - expression: variables.containers.all(c, c.image.matches('@sha256:[0-9a-f]{64}$'))
-    message: each image must be named by its digest, such as nginx@sha256:…
+    message: each image must be pinned by digest, such as nginx@sha256:…

@@ -4,7 +4,7 @@ metadata:
   name: image-registries
   annotations:
     kubernetes.io/description: >-
-      Images come from registries that the ConfigMap image-registries names, as beginnings of images with commas between them.
+      Images must come from an allowed registry. The ConfigMap image-registries lists the comma-separated image prefixes.
 spec:
   paramKind:
     apiVersion: v1

@@ -3,9 +3,9 @@ kind: ValidatingAdmissionPolicy
 metadata:
   name: image-tags
   annotations:
-    kubernetes.io/description: Images have a version, so that all replicas run the same and a rollback brings back what was there.
+    kubernetes.io/description: Images must have a version tag, so that all replicas run the same image and rollbacks work.
 spec:
   validations:
   - expression: >-
       variables.containers.all(c, c.image.contains('@') || (c.image.matches('(^|/)[^/:]+:[^/:]+$') && !c.image.endsWith(':latest')))
-    message: each image must have a tag, and another one than latest
+    message: each image must have a tag other than latest

@@ -3,7 +3,7 @@ kind: ValidatingAdmissionPolicy
 metadata:
   name: ingress-certificates
   annotations:
-    kubernetes.io/description: Ingresses serve each of their hosts with a certificate.
+    kubernetes.io/description: Ingresses must use TLS for every host.
 spec:
   matchConstraints:
     resourceRules:
@@ -18,4 +18,4 @@ spec:
   - expression: >-
       object.spec.?rules.orValue([]).all(r, !has(r.host) ||
       object.spec.?tls.orValue([]).exists(t, r.host in t.?hosts.orValue([])))
-    message: each host in spec.rules must be in spec.tls, too
+    message: each host in spec.rules must also be in spec.tls

@@ -3,7 +3,7 @@ kind: ValidatingAdmissionPolicy
 metadata:
   name: memory-limits
   annotations:
-    kubernetes.io/description: No container can take the memory of all others on its node.
+    kubernetes.io/description: Containers must have a memory limit, so that none can exhaust its node's memory.
 spec:
   validations:
   - expression: >-

@@ -3,7 +3,7 @@ kind: ValidatingAdmissionPolicy
 metadata:
   name: passwords-in-manifests
   annotations:
-    kubernetes.io/description: Passwords and keys are in Secrets, not where everybody reads them who may look at a pod.
+    kubernetes.io/description: Passwords and keys must come from Secrets, not from the pod spec, where anyone who can read pods sees them.
 spec:
   validations:
   - expression: >-

@@ -3,10 +3,10 @@ kind: ValidatingAdmissionPolicy
 metadata:
   name: pod-security-baseline
   annotations:
-    kubernetes.io/description: Pods gain no known privileges (Pod Security Standard "baseline").
+    kubernetes.io/description: Prevents known privilege escalations (Pod Security Standard "baseline").
 spec:
   variables:
-  # The release of Kubernetes whose standard holds.
+  # The Kubernetes version of the standard to enforce.
   - name: minorVersion
     expression: "36"
   - name: hasOwnUsers
@@ -28,7 +28,7 @@ spec:
   - expression: >-
       variables.contexts.all(s, s.?capabilities.?add.orValue([]).all(a, a in ['AUDIT_WRITE', 'CHOWN', 'DAC_OVERRIDE',
       'FOWNER', 'FSETID', 'KILL', 'MKNOD', 'NET_BIND_SERVICE', 'SETFCAP', 'SETGID', 'SETPCAP', 'SETUID', 'SYS_CHROOT']))
-    message: securityContext.capabilities.add must name none beyond those that containers usually have
+    message: securityContext.capabilities.add must not add capabilities beyond the default set
   - expression: variables.pod.?volumes.orValue([]).all(v, !has(v.hostPath))
     message: volumes must not be of type hostPath
   - expression: variables.containers.all(c, c.?ports.orValue([]).all(p, p.?hostPort.orValue(0) == 0))
@@ -42,7 +42,7 @@ spec:
       variables.contexts.all(s, s.?seLinuxOptions.?user.orValue('') == '' && s.?seLinuxOptions.?role.orValue('') == '' &&
       (s.?seLinuxOptions.?type.orValue('') in ['', 'container_t', 'container_init_t', 'container_kvm_t'] ||
       (variables.minorVersion >= 31 && s.seLinuxOptions.type == 'container_engine_t')))
-    message: securityContext.seLinuxOptions must have no user and no role, and a type for containers
+    message: securityContext.seLinuxOptions must not set user or role, and type must be a container type
   - expression: variables.hasOwnUsers || variables.contexts.all(s, s.?procMount.orValue('Default') == 'Default')
     message: securityContext.procMount must be Default
   - expression: variables.contexts.all(s, s.?seccompProfile.?type.orValue('RuntimeDefault') != 'Unconfined')
@@ -57,9 +57,9 @@ spec:
       (variables.minorVersion >= 29 && s.name in ['net.ipv4.tcp_fin_timeout', 'net.ipv4.tcp_keepalive_intvl',
       'net.ipv4.tcp_keepalive_probes', 'net.ipv4.tcp_keepalive_time']) ||
       (variables.minorVersion >= 32 && s.name in ['net.ipv4.tcp_rmem', 'net.ipv4.tcp_wmem']))
-    message: securityContext.sysctls must name only those that concern nothing but the pod
+    message: securityContext.sysctls must only contain safe sysctls
   - expression: >-
       variables.minorVersion < 34 ||
       variables.containers.all(c, [c.?livenessProbe, c.?readinessProbe, c.?startupProbe, c.?lifecycle.?postStart,
       c.?lifecycle.?preStop].all(h, h.?httpGet.?host.orValue('') == '' && h.?tcpSocket.?host.orValue('') == ''))
-    message: probes and lifecycle hooks must not name a host
+    message: probes and lifecycle hooks must not set a host

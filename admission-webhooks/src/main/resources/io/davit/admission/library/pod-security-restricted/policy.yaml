@@ -4,10 +4,10 @@ metadata:
   name: pod-security-restricted
   annotations:
     kubernetes.io/description: >-
-      Pods run with the least privileges (what the Pod Security Standard "restricted" asks for beyond pod-security-baseline).
+      Pods must run with least privilege (the requirements of the Pod Security Standard "restricted" beyond pod-security-baseline).
 spec:
   variables:
-  # The release of Kubernetes whose standard holds.
+  # The Kubernetes version of the standard to enforce.
   - name: minorVersion
     expression: "36"
   - name: hasOwnUsers

@@ -3,10 +3,10 @@ kind: ValidatingAdmissionPolicy
 metadata:
   name: priority-classes
   annotations:
-    kubernetes.io/description: Pods say how important they are, and don't push the system's own off a node.
+    kubernetes.io/description: Pods must have a PriorityClass other than the system ones, so that they cannot preempt system pods.
 spec:
   validations:
   - expression: variables.pod.?priorityClassName.orValue('') != ''
     message: the pod must have a priorityClassName
   - expression: "!variables.pod.?priorityClassName.orValue('').startsWith('system-')"
-    message: priorityClassName must not be one of the system's
+    message: priorityClassName must not be a system priority class

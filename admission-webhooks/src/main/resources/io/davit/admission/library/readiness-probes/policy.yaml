@@ -3,7 +3,7 @@ kind: ValidatingAdmissionPolicy
 metadata:
   name: readiness-probes
   annotations:
-    kubernetes.io/description: Containers that listen get no requests before they can answer.
+    kubernetes.io/description: Containers with ports must have a readiness probe, so that they receive no traffic before they are ready.
 spec:
   validations:
   - expression: >-

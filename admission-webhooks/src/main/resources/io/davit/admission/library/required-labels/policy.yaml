@@ -4,8 +4,8 @@ metadata:
   name: required-labels
   annotations:
     kubernetes.io/description: >-
-      Namespaces and workloads say whose they are and who pays, with the labels that the ConfigMap required-labels names,
-      with commas between them.
+      Namespaces and workloads must have certain labels, such as an owner or a cost center. The ConfigMap required-labels lists them,
+      comma-separated.
 spec:
   paramKind:
     apiVersion: v1
@@ -24,7 +24,7 @@ spec:
       apiVersions: ["v1"]
       operations: ["CREATE", "UPDATE"]
       resources: ["cronjobs"]
-  # Finalizers can be removed and status written, whatever the labels are.
+  # Removing finalizers and updating status are allowed regardless of the labels.
   matchConditions:
   - name: changes-labels
     expression: oldObject == null || object.metadata.?labels != oldObject.metadata.?labels

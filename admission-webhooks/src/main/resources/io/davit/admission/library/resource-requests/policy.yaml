@@ -3,7 +3,7 @@ kind: ValidatingAdmissionPolicy
 metadata:
   name: resource-requests
   annotations:
-    kubernetes.io/description: Each container says how much processor time and memory it needs, so that the scheduler finds room for it.
+    kubernetes.io/description: Containers must request CPU and memory, so that the scheduler can place them on a node with enough capacity.
 spec:
   validations:
   - expression: >-

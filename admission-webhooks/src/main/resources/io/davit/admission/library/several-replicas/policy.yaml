@@ -3,7 +3,7 @@ kind: ValidatingAdmissionPolicy
 metadata:
   name: several-replicas
   annotations:
-    kubernetes.io/description: Applications survive the loss of a node.
+    kubernetes.io/description: Workloads must have multiple replicas spread across nodes, so that they survive a node failure.
 spec:
   matchConstraints:
     resourceRules:
@@ -21,4 +21,4 @@ spec:
   - expression: object.spec.replicas != 1
     message: spec.replicas must be 2 or more
   - expression: has(variables.pod.topologySpreadConstraints) || variables.pod.?affinity.?podAntiAffinity.hasValue()
-    message: the replicas must be spread over nodes with topologySpreadConstraints or a podAntiAffinity
+    message: the replicas must be spread across nodes with topologySpreadConstraints or a podAntiAffinity

@@ -3,7 +3,7 @@ kind: ValidatingAdmissionPolicy
 metadata:
   name: wildcard-rights
   annotations:
-    kubernetes.io/description: Roles name what they allow, so that a new kind or verb is not allowed to anybody by accident.
+    kubernetes.io/description: Roles must not use wildcards, so that new resources or verbs are not granted by accident.
 spec:
   matchConstraints:
     resourceRules:
@@ -12,7 +12,7 @@ spec:
       operations: ["CREATE", "UPDATE"]
       resources: ["roles", "clusterroles"]
   matchConditions:
-  # The roles that Kubernetes brings are its own.
+  # Kubernetes' default roles are exempt.
   - name: not-by-kubernetes
     expression: request.userInfo.username != 'system:apiserver'
   - name: changes-rules
@@ -21,4 +21,4 @@ spec:
   - expression: >-
       object.?rules.orValue([]).all(r, !('*' in r.verbs) && !('*' in r.?resources.orValue([])) &&
       !('*' in r.?apiGroups.orValue([])) && !('*' in r.?nonResourceURLs.orValue([])))
-    message: rules must name verbs, apiGroups, resources and nonResourceURLs instead of *
+    message: rules must list verbs, apiGroups, resources and nonResourceURLs instead of *

@@ -11,6 +11,6 @@ class ChartTest extends ChartContract {
         super(
                 CHART,
                 "1.30",
-                "Backs up objects and application data, restores each backup for a test, and brings back what was lost.");
+                "Backs up and restores objects and application data, and verifies each backup with a test restore.");
     }
 }

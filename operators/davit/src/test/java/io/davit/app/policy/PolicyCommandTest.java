@@ -31,7 +31,7 @@ class PolicyCommandTest {
         write("web.yaml", "# ours\n" + POD);
         assertThat(run("check", "--policy", "image-tags", files.toString())).isEqualTo(1);
         assertThat(said.toString()).isEqualTo("""
-                %s:2: Pod web: each image must have a tag, and another one than latest (image-tags)
+                %s:2: Pod web: each image must have a tag other than latest (image-tags)
                 1 object, 1 refused
                 """.formatted(files.resolve("web.yaml")));
     }
@@ -116,7 +116,7 @@ class PolicyCommandTest {
         assertThat(run("replay", "-p", "image-tags", log)).isEqualTo(1);
         assertThat(said.toString()).isEqualTo("""
                 image-tags would have refused 2 of 2 writes
-                  2 x Pod shop/web-* by jane: each image must have a tag, and another one than latest
+                  2 x Pod shop/web-* by jane: each image must have a tag other than latest
                 Lines that are no JSON: 1
                 """);
         assertThat(run("replay", "-p", "image-tags", "--since", "7d", log)).isZero();

@@ -8,6 +8,6 @@ class ChartTest extends ChartContract {
     static final Path CHART = Path.of("../../charts/etcd-snapshot");
 
     ChartTest() {
-        super(CHART, "1.30", "Keeps snapshots of etcd with every change after them, and restores each for a test.");
+        super(CHART, "1.30", "Takes etcd snapshots with point-in-time recovery, and verifies each with a test restore.");
     }
 }

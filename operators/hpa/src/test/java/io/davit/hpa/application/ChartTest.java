@@ -11,6 +11,6 @@ class ChartTest extends ChartContract {
         super(
                 CHART,
                 "1.29",
-                "Scales workloads as their HorizontalPodAutoscalers say, in place of kube-controller-manager.");
+                "A HorizontalPodAutoscaler controller that replaces the one in kube-controller-manager.");
     }
 }
