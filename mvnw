@@ -1,6 +1,6 @@
 #!/bin/sh
-# Runs the pinned Maven on a JDK 25. The distribution is fetched once, with the Maven on the PATH or, where MVNW_REPOURL
-# names a Maven repository, from there; it is kept in ~/.m2/wrapper.
+# Runs the pinned Maven version on JDK 25. The distribution is downloaded once into ~/.m2/wrapper, using the Maven on the PATH
+# or the Maven repository in MVNW_REPOURL.
 set -eu
 
 here=$(cd "$(dirname "$0")" && pwd)

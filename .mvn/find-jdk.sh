@@ -1,5 +1,5 @@
-# Sets JAVA_HOME to a JDK 25 or newer: the present JAVA_HOME, the one on the PATH, then the usual places.
-# Sourced by ./mvnw and ./davit. Returns 1, with one line of advice, where none is found.
+# Sets JAVA_HOME to a JDK 25 or newer, trying the current JAVA_HOME, the PATH, and then the usual locations.
+# Sourced by ./mvnw and ./davit. Prints a hint and returns 1 if none is found.
 
 is_jdk25() {
   [ -x "$1/bin/javac" ] && [ -r "$1/release" ] || return 1

@@ -1,4 +1,4 @@
-# Each application has three layers below $layers/NAME, in the order of how often they change: libraries, application, cache.
+# Each application has three layers below $layers/NAME, ordered from least to most frequently changed: libraries, application, cache.
 
 # Davit's own jars go into the second layer, and the cache into the third.
 split() {
@@ -16,7 +16,7 @@ split() {
   stamp "$layers/$name"
 }
 
-# Runs the application once, with these flags and arguments. What it loads goes into the cache.
+# Runs the application once with these flags and arguments, to train its AOT cache.
 train() {
   local whole=$1 log=$layers/training.log
   shift
@@ -30,14 +30,14 @@ make_davit() {
   mkdir -p "$whole"
   cp -r "$built/target/davit/davit.jar" "$built/target/davit/lib" "$built/src/main/jvm.options" "$whole/"
   "$java" -cp "$whole/davit.jar" io.davit.app.jvm.CacheableJars "$whole/lib"
-  # RocksDB has libraries for a dozen platforms. This one's is unpacked beside it.
+  # RocksDB bundles native libraries for a dozen platforms. Only this platform's is kept, unpacked next to the jar.
   "$java" -cp "$whole/davit.jar" io.davit.app.jvm.NativeLibraries "$whole/lib" "$whole/native"
   [ "$AOT" = false ] || train "$whole" "@$whole/jvm.options" -Djava.library.path="$whole/native" -jar "$whole/davit.jar" train
   split "$whole" davit
   install -D "$sources/sh/davit" "$layers/davit/application/usr/bin/davit"
 }
 
-# The cluster that operators are trained on, so that they ask no other. It ends with this script.
+# A local cluster for the operators' training runs, so that they contact no other. It stops when this script exits.
 start_cluster() {
   [ -z "${cluster:-}" ] || return 0
   "$java" -XX:TieredStopAtLevel=1 -jar "$checkout/operators/davit/target/davit/davit.jar" up --in-memory --port 0 --nodes 0 --backup-dir none \

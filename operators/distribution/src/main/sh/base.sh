@@ -1,6 +1,6 @@
-# What every image starts with: a JVM, and the few Debian packages that it needs.
+# The base of every image: a JVM and the few Debian packages that it needs.
 
-# jcmd and the flight recorder are for the day when something is slow.
+# jcmd and the flight recorder are included for performance troubleshooting.
 make_runtime() {
   local modules=java.base,java.compiler,java.desktop,java.instrument,java.logging,java.management,java.naming,java.net.http,java.prefs,java.scripting
   modules+=,java.security.jgss,java.security.sasl,java.sql,java.xml,jdk.charsets,jdk.httpserver,jdk.jcmd,jdk.jfr,jdk.management,jdk.naming.dns,jdk.net
@@ -9,12 +9,12 @@ make_runtime() {
   stamp "$layers/runtime"
 }
 
-# Unpacks packages into a layer, and lists them where scanners look for those of an image without dpkg.
+# Unpacks packages into a layer, and records them where vulnerability scanners look in images without dpkg.
 unpack() {
   local layer=$1 downloads package
   shift
   downloads=$(mktemp -d)
-  chmod a+rwx "$downloads" # apt downloads as a user of its own
+  chmod a+rwx "$downloads" # apt downloads as an unprivileged user
   (cd "$downloads" && apt-get download -qq "$@")
   mkdir -p "$layer/var/lib/dpkg/status.d"
   for package in "$downloads"/*.deb; do
@@ -28,7 +28,7 @@ unpack() {
 make_base() {
   local base=$layers/base loader
   unpack "$base" libc6 libgcc-s1 libstdc++6 zlib1g
-  # Where Debian has merged /lib into /usr/lib, programs still ask for the loader at its old place.
+  # Debian has merged /lib into /usr/lib, but programs still reference the dynamic loader at its old path.
   loader=$(ldd "$java" | sed -n 's|^[[:space:]]*\(/[^ ]*\) .*|\1|p')
   if [ ! -e "$base$loader" ] && [ ! -L "$base$loader" ]; then
     mkdir -p "$base${loader%/*}"
