@@ -53,7 +53,7 @@
       <artifactId>micrometer-registry-prometheus</artifactId>
     </dependency>
 
-    <!-- While you develop: an API server inside the application, and live reloads. Optional dependencies stay out of the packaged jar. -->
+    <!-- For development: an embedded API server and live reload. Optional dependencies are excluded from the packaged jar. -->
     <dependency>
       <groupId>io.davit</groupId>
       <artifactId>davit-development</artifactId>
@@ -65,7 +65,7 @@
       <optional>true</optional>
     </dependency>
 
-    <!-- Optional, too: both need the API server, which stays out of the packaged jar only if nobody insists on it. -->
+    <!-- Also optional: both depend on the API server, which is only excluded from the packaged jar if every path to it is optional. -->
     <dependency>
       <groupId>io.davit</groupId>
       <artifactId>davit-operator-test</artifactId>
@@ -120,7 +120,7 @@
             <user>1000</user>
             <entrypoint>java,-XX:+ExitOnOutOfMemoryError,-jar,/operator/${project.build.finalName}.jar</entrypoint>
           </container>
-          <!-- The packaged jar, and none of Jib's own layers: they would have the optional dependencies, too. -->
+          <!-- Use the packaged jar instead of Jib's own layers, which would include the optional dependencies. -->
           <extraDirectories>
             <paths>
               <path>
@@ -144,7 +144,7 @@
           </pluginExtensions>
         </configuration>
       </plugin>
-      <!-- CustomResourceDefinitions and a Helm chart, from the classes -->
+      <!-- Generates CustomResourceDefinitions and a Helm chart from the classes -->
       <plugin>
         <groupId>io.davit</groupId>
         <artifactId>davit-maven-plugin</artifactId>

@@ -40,8 +40,8 @@ import picocli.CommandLine.Spec;
 /**
  * The {@code davit} command.
  *
- * <p>Exit codes: 0 done, 1 could not be done, 2 not understood; 130 and 143 after Ctrl-C and SIGTERM. What goes wrong is said in one line on
- * stderr; a stack trace comes only with {@code -v}.
+ * <p>Exit codes: 0 for success, 1 for failure, 2 for a usage error; 130 and 143 after Ctrl-C and SIGTERM. Errors are
+ * printed as one line on stderr, with a stack trace only under {@code -v}.
  */
 @Command(
         name = "davit",
@@ -76,7 +76,7 @@ public final class Davit implements Runnable {
             BenchCommand.class,
             TrainCommand.class);
 
-    /** The commands that start a server at once. */
+    /** The commands that start a server immediately. */
     private static final Set<String> SERVERS = Set.of("up", "kube-apiserver", "train");
 
     private static final int LEAST_THREADS = 4;
@@ -96,8 +96,8 @@ public final class Davit implements Runnable {
     }
 
     /**
-     * Where there are few processors, few threads run all virtual ones, and a long computation in one of them keeps requests waiting. With some more, the
-     * operating system shares the time between them.
+     * Adds carrier threads on machines with few processors, where one long computation in a virtual thread would
+     * otherwise delay requests. With more carriers, the operating system time-slices between them.
      */
     private static void shareProcessors() {
         String threads = "jdk.virtualThreadScheduler.parallelism";
@@ -113,7 +113,10 @@ public final class Davit implements Runnable {
         return commandLine(arguments).execute(arguments);
     }
 
-    /** What can be typed. To describe all commands takes a moment, so the first argument's is alone where there is one. */
+    /**
+     * Builds the command line. Introspecting every subcommand is slow, so only the one named by the first argument is
+     * registered, if there is one.
+     */
     public static CommandLine commandLine(String... typed) {
         CommandLine davit = new CommandLine(new Davit());
         List<Class<?>> meant = COMMANDS.stream()
@@ -130,7 +133,7 @@ public final class Davit implements Runnable {
     public void run() {
         throw new ParameterException(
                 spec.commandLine(),
-                "a command is needed: "
+                "missing command: "
                         + COMMANDS.stream()
                                 .map(each -> each.getAnnotation(Command.class))
                                 .filter(each -> !each.hidden())

@@ -4,7 +4,10 @@ import io.davit.app.cli.Problem;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 
-/** {@code davit test}, for the help: the launcher script runs it, since it needs the sources and not this build of them. */
+/**
+ * A placeholder that lists {@code davit test} in the help. The launcher script implements the command, because it needs
+ * the sources.
+ */
 @Command(
         name = "test",
         description = "Runs the linters and the default tier of tests, as ./mvnw verify does.",
@@ -13,6 +16,6 @@ final class TestCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        throw new Problem("tests run from a checkout of the sources: ./davit test");
+        throw new Problem("tests can only run from a source checkout: use ./davit test");
     }
 }

@@ -2,7 +2,7 @@ package io.davit.app;
 
 import picocli.CommandLine.IVersionProvider;
 
-/** The version as the jar's manifest tells it. */
+/** Reads the version from the jar's manifest. */
 final class Version implements IVersionProvider {
 
     @Override

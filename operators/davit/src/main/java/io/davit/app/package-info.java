@@ -1,4 +1,4 @@
-/** The application behind {@code ./davit}: its commands, and what they compose. */
+/** The {@code ./davit} application: its commands and the wiring behind them. */
 @NullMarked
 package io.davit.app;
 

@@ -158,7 +158,7 @@ class DavitTest {
         assertThat(err.toString().lines())
                 .singleElement()
                 .isEqualTo("davit history: the kubeconfig " + none
-                        + " does not exist: ./davit up writes one, name it with --kubeconfig");
+                        + " does not exist: create one with ./davit up, or specify one with --kubeconfig");
     }
 
     private int run(String... arguments) {

@@ -3,7 +3,7 @@ package io.davit.app.audit;
 import java.util.Optional;
 import java.util.Set;
 
-/** Software that a point asks for, recognized by the names of its images. */
+/** A cluster add-on that a check looks for, detected by its image names. */
 enum AddOn {
     MONITORING("prometheus vmagent victoria-metrics alloy grafana-agent datadog-agent cluster-agent cloudwatch-agent"
             + " newrelic-infrastructure nri-kubernetes dynatrace-operator elastic-agent metricbeat"
@@ -25,7 +25,10 @@ enum AddOn {
         this.names = names;
     }
 
-    /** A workload that runs it. Its own name counts, too: some images are only called {@code agent} or {@code controller}. */
+    /**
+     * Finds a workload that runs this add-on. Workload names are matched too, because some images are just called
+     * {@code agent} or {@code controller}.
+     */
     Optional<Item> in(Cluster cluster) {
         Set<String> known = Set.of(names.split(" "));
         return Workload.all(cluster)
@@ -38,7 +41,7 @@ enum AddOn {
                 .findFirst();
     }
 
-    /** Passed if it runs. */
+    /** Returns a pass if the add-on is running, otherwise {@code missing}. */
     Outcome or(Cluster cluster, Outcome missing) {
         return in(cluster)
                 .<Outcome>map(found -> new Outcome.Passed("found " + found.title()))

@@ -18,10 +18,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** {@code davit audit}: the production checklist, against any cluster. */
+/** {@code davit audit}: runs the production checklist against any cluster. */
 @Command(
         name = "audit",
-        description = "Checks a cluster against the production checklist and the version skew policy; it only reads."
+        description = "Checks a cluster against the production checklist and the version skew policy (read-only)."
                 + " The exit code is 1 when there are findings, and 2 when the audit fails or is incomplete.",
         footer = {"", "For example: davit audit --kubeconfig ~/.kube/config --skip logs -o sarif"},
         mixinStandardHelpOptions = true,
@@ -36,14 +36,14 @@ public final class AuditCommand implements Callable<Integer> {
     @Option(
             names = {"-o", "--output"},
             paramLabel = "FORMAT",
-            description = "text, json or sarif (default: text).")
+            description = "Output format: text, json or sarif (default: text).")
     private Output output = Output.TEXT;
 
     @Option(
             names = "--skip",
             paramLabel = "POINT",
             split = ",",
-            description = "Points to leave out, by the names in the report.")
+            description = "Checks to skip, by the IDs in the report.")
     private Set<String> skipped = new HashSet<>();
 
     @Option(
@@ -51,12 +51,10 @@ public final class AuditCommand implements Callable<Integer> {
             paramLabel = "NAME",
             split = ",",
             description =
-                    "Namespaces whose applications are not judged, beside kube-system, kube-public and kube-node-lease.")
+                    "Namespaces to exclude from workload checks, in addition to kube-system, kube-public and kube-node-lease.")
     private Set<String> excluded = new HashSet<>();
 
-    @Option(
-            names = "--all",
-            description = "Shows all findings in the text report (default: " + SHOWN + " for each point).")
+    @Option(names = "--all", description = "Shows all findings in the text report (default: " + SHOWN + " per check).")
     private boolean all;
 
     @Spec
@@ -75,7 +73,7 @@ public final class AuditCommand implements Callable<Integer> {
             if (!ProductionAudit.points().contains(point)) {
                 throw new ParameterException(
                         spec.commandLine(),
-                        "--skip: there is no point \"" + point + "\"; there are "
+                        "--skip: unknown check \"" + point + "\"; valid checks: "
                                 + String.join(", ", ProductionAudit.points()));
             }
         }
@@ -93,7 +91,7 @@ public final class AuditCommand implements Callable<Integer> {
         out.flush();
         if (!audit.isComplete()) {
             throw new Problem(
-                    "the audit is incomplete: points marked as unknown need resources that could not be listed");
+                    "the audit is incomplete: the checks marked as unknown need resources that could not be listed");
         }
         return audit.hasFindings() ? ExitCode.SOFTWARE : ExitCode.OK;
     }

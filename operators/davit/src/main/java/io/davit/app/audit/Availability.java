@@ -7,7 +7,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The points about surviving the loss of a machine or a zone. */
+/** Checks that the cluster survives the loss of a machine or a zone. */
 final class Availability {
 
     private static final int LEAST = 3;
@@ -18,7 +18,7 @@ final class Availability {
             new Point("etcd-members", "An odd number of etcd members, at least 3", Availability::etcdMembers),
             new Point("worker-zones", "Worker nodes in several zones", Availability::workerZones),
             new Point("replicas", "Several replicas of important applications", Availability::replicas),
-            new Point("anti-affinity", "Replicas are spread over nodes", Availability::antiAffinity));
+            new Point("anti-affinity", "Replicas are spread across nodes", Availability::antiAffinity));
 
     private Availability() {}
 
@@ -27,7 +27,7 @@ final class Availability {
         long servers = nodes >= LEAST ? nodes : Math.max(nodes, ControlPlane.apiServers(cluster));
         if (servers == 0) {
             return new Outcome.Question(
-                    "No node or Lease shows the control plane. Does it run on at least 3 machines?",
+                    "The control plane is not visible in any Node or Lease. Does it run on at least 3 machines?",
                     "kubectl cluster-info");
         }
         return servers >= LEAST
@@ -46,7 +46,7 @@ final class Availability {
         }
         if (members == 0) {
             return new Outcome.Question(
-                    "No pod or node shows etcd. Does it have 3, 5 or 7 members?", "etcdctl member list");
+                    "etcd is not visible in any Pod or Node. Does it have 3, 5 or 7 members?", "etcdctl member list");
         }
         return members >= LEAST && members % 2 == 1
                 ? new Outcome.Passed(members + " members")
@@ -75,7 +75,7 @@ final class Availability {
                 Outcome.failed(
                         zones.isEmpty()
                                 ? "there are no worker nodes"
-                                : "all worker nodes are in the zone " + String.join("", zones),
+                                : "all worker nodes are in zone " + String.join("", zones),
                         "kubectl get nodes -L " + ZONE));
     }
 
@@ -98,7 +98,7 @@ final class Availability {
                                 .finding(
                                         "has neither podAntiAffinity nor topologySpreadConstraints, so all replicas may share a node",
                                         each.item().kubectl("patch") + " -p " + Item.quoted(spread(each)))),
-                "no workload with several replicas lacks anti-affinity or a spread constraint");
+                "every replicated workload has anti-affinity or a topology spread constraint");
     }
 
     private static String spread(Workload workload) {

@@ -9,7 +9,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/** The points about getting lost data back. Davit's and Velero's schedules count, unless they are suspended. */
+/** Checks for backup and recovery. Davit and Velero schedules both count, unless suspended. */
 final class Backups {
 
     private static final String SOURCES = "kubectl explain backups.davit.io.spec.sources";
@@ -21,9 +21,9 @@ final class Backups {
             Point.question(
                     "recovery-plan",
                     "A written recovery plan",
-                    "Is it written down, outside the cluster, who restores what and where the keys are?",
+                    "Is there a recovery plan, stored outside the cluster, that says who restores what and where the keys are?",
                     "davit backup list"),
-            new Point("state-export", "The state of the cluster is exported", Backups::state));
+            new Point("state-export", "Cluster state is exported", Backups::state));
 
     private Backups() {}
 
@@ -42,7 +42,7 @@ final class Backups {
                         "no EtcdSnapshotSchedule or CronJob takes snapshots of etcd",
                         "kubectl explain etcdsnapshotschedules.spec")
                 : new Outcome.Question(
-                        "etcd runs outside the cluster. Does its owner take snapshots on a schedule?",
+                        "etcd runs outside the cluster. Are snapshots taken on a schedule?",
                         "etcdctl snapshot save FILE");
     }
 
@@ -58,8 +58,8 @@ final class Backups {
                                 !each.item().at("/spec/volumeClaimTemplates").isEmpty())
                         .filter(each -> !hasDataBackup(cluster, each))
                         .map(each -> each.item()
-                                .finding("no scheduled backup copies its volumes or dumps its data", SOURCES)),
-                "no StatefulSet with volumes lacks a scheduled backup");
+                                .finding("no scheduled backup covers its volumes or dumps its data", SOURCES)),
+                "every StatefulSet with volumes has a scheduled backup");
     }
 
     private static boolean hasDataBackup(Cluster cluster, Workload set) {
@@ -85,8 +85,8 @@ final class Backups {
                         .filter(claim -> sources(cluster, "volume", claim.namespace())
                                 .noneMatch(volume ->
                                         volume.path("claimName").asString("").equals(claim.name())))
-                        .map(claim -> claim.finding("no scheduled backup copies it", SOURCES + ".volume")),
-                "no claim lacks a scheduled backup");
+                        .map(claim -> claim.finding("no scheduled backup covers it", SOURCES + ".volume")),
+                "every PVC has a scheduled backup");
     }
 
     private static Outcome restores(Cluster cluster) {
@@ -103,13 +103,13 @@ final class Backups {
                         .flatMap(resource -> scheduled(cluster, resource))
                         .filter(each -> each.text("/status/lastVerifiedTime").isEmpty())
                         .map(each -> each.finding(
-                                "none of its copies has been verified",
+                                "none of its backups has been verified",
                                 each.resource() == Resource.BACKUPS
                                         ? "davit backup now " + each.name() + each.namespaceFlag()
                                         : each.kubectl("describe"))),
                 proof.<Outcome>map(restore -> new Outcome.Passed(restore.title() + " succeeded"))
                         .orElse(new Outcome.Question(
-                                "No object shows a restore. When did somebody last restore a backup and use the result?",
+                                "No restore is recorded in the cluster. When was a backup last restored and the result tested?",
                                 "davit backup restore NAME --map NAMESPACE=TRIAL_NAMESPACE")));
     }
 
@@ -125,7 +125,7 @@ final class Backups {
                 .orElseGet(() -> AddOn.GITOPS.or(
                         cluster,
                         Outcome.failed(
-                                "no scheduled backup has all objects of the cluster, and no GitOps controller runs",
+                                "no scheduled backup covers all cluster objects, and no GitOps controller is running",
                                 SOURCES + ".cluster")));
     }
 
@@ -136,7 +136,7 @@ final class Backups {
                         && !each.at("/spec/paused").asBoolean(false));
     }
 
-    /** The sources of one type in scheduled Backups that concern a namespace. */
+    /** Returns the sources of the given type in the scheduled Backups that cover a namespace. */
     private static Stream<JsonNode> sources(Cluster cluster, String type, String namespace) {
         return scheduled(cluster, Resource.BACKUPS)
                 .flatMap(backup -> backup.each("/spec/sources")

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/** The points about sharing processors and memory. */
+/** Checks for CPU and memory management. */
 final class Capacity {
 
     static final List<Point> POINTS = List.of(
@@ -25,7 +25,7 @@ final class Capacity {
                     cluster -> AddOn.NODE_AUTOSCALER.or(
                             cluster,
                             new Outcome.Question(
-                                    "No node autoscaler runs in the cluster. Who adds nodes when pods no longer fit?",
+                                    "No node autoscaler runs in the cluster. How are nodes added when pods no longer fit?",
                                     "kubectl get pods -A --field-selector=status.phase=Pending"))));
 
     private Capacity() {}
@@ -42,10 +42,13 @@ final class Capacity {
                                         ranges.getOrDefault(each.item().namespace(), List.of())),
                                 name -> each.item().kubectl("set resources") + " -c " + name
                                         + " --requests=cpu=CPU,memory=MEMORY --limits=memory=MEMORY")),
-                "no container lacks requests for CPU and memory, or a memory limit");
+                "every container has CPU and memory requests and a memory limit");
     }
 
-    /** A CPU limit is not asked for: it throttles a container while the node is idle. A limit is also the default request. */
+    /**
+     * Returns the missing requests and limits. A CPU limit is not required, because it throttles a container even on an
+     * idle node. A limit also serves as the default request.
+     */
     private static List<String> missing(Workload workload, JsonNode container, List<Item> ranges) {
         List<JsonNode> defaults = ranges.stream()
                 .flatMap(range -> range.each("/spec/limits"))
@@ -78,10 +81,10 @@ final class Capacity {
                 cluster.all(Resource.NAMESPACES)
                         .filter(namespace -> unlimited.contains(namespace.name()))
                         .map(namespace -> namespace.finding(
-                                "has workloads and no ResourceQuota",
+                                "has workloads but no ResourceQuota",
                                 "kubectl create quota default -n " + namespace.name()
                                         + " --hard=requests.cpu=CPU,requests.memory=MEMORY")),
-                "no namespace with workloads lacks a ResourceQuota");
+                "every namespace with workloads has a ResourceQuota");
     }
 
     private static Outcome autoscalers(Cluster cluster) {
@@ -111,7 +114,7 @@ final class Capacity {
     private static Outcome priorities(Cluster cluster) {
         List<Workload> workloads = Workload.judged(cluster).toList();
         if (workloads.isEmpty()) {
-            return new Outcome.Passed("there are no workloads to rank");
+            return new Outcome.Passed("there are no workloads to prioritize");
         }
         Set<String> classes =
                 cluster.all(Resource.PRIORITY_CLASSES).map(Item::name).collect(Collectors.toSet());
@@ -119,7 +122,7 @@ final class Capacity {
                 workloads.stream().filter(each -> !priority(each).isEmpty()).toList();
         if (ranked.isEmpty()) {
             return Outcome.failed(
-                    "no workload names a PriorityClass, so none comes first when nodes are full",
+                    "no workload sets a PriorityClass, so none takes precedence when nodes are full",
                     "kubectl create priorityclass important --value=1000");
         }
         return Outcome.of(
@@ -127,9 +130,9 @@ final class Capacity {
                         .filter(each -> !classes.contains(priority(each)))
                         .map(each -> each.item()
                                 .finding(
-                                        "names the PriorityClass " + priority(each) + ", which does not exist",
+                                        "references PriorityClass " + priority(each) + ", which does not exist",
                                         "kubectl create priorityclass " + priority(each) + " --value=1000")),
-                ranked.size() + " of " + workloads.size() + " workloads name a PriorityClass");
+                ranked.size() + " of " + workloads.size() + " workloads set a PriorityClass");
     }
 
     private static String priority(Workload workload) {

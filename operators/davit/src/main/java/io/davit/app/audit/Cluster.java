@@ -15,7 +15,10 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The objects of a cluster. Each resource is listed once, in pages, when a check first asks for it. */
+/**
+ * A lazily loaded view of a cluster's objects. Each resource is listed once, with pagination, when a check first needs
+ * it.
+ */
 final class Cluster {
 
     private static final int PAGE = 500;
@@ -25,7 +28,7 @@ final class Cluster {
     private static final int EXPIRED = 410;
     private static final Set<String> SYSTEM_NAMESPACES = Set.of("kube-system", "kube-public", "kube-node-lease");
 
-    /** A resource cannot be listed, so nothing may be concluded from its absence. */
+    /** Thrown when a resource cannot be listed, so that checks do not mistake it for having no objects. */
     static final class Unreadable extends RuntimeException {
 
         private final Outcome.Unknown outcome;
@@ -50,9 +53,9 @@ final class Cluster {
     private final boolean davit;
 
     /**
-     * @param server answers a GET of a path
-     * @param excluded namespaces whose applications are not judged, beside Kubernetes' own
-     * @throws ClientException when the server does not tell its version
+     * @param server performs a GET request for a path
+     * @param excluded namespaces to exclude from workload checks, in addition to the system namespaces
+     * @throws ClientException if the server's version cannot be read
      */
     Cluster(Function<String, Api.Answer> server, Set<String> excluded, Instant now) {
         this.server = server;
@@ -66,7 +69,7 @@ final class Cluster {
         }
     }
 
-    /** The version of the API server that answered. */
+    /** Returns the version of the API server that responded. */
     Release version() {
         return Release.of(version).orElseThrow();
     }
@@ -75,7 +78,7 @@ final class Cluster {
         return version;
     }
 
-    /** Whether Davit's commands manage it, and not kubeadm's. */
+    /** Returns whether the cluster is managed with Davit's commands rather than kubeadm. */
     boolean isDavit() {
         return davit;
     }
@@ -84,17 +87,19 @@ final class Cluster {
         return now;
     }
 
-    /** Whether applications in this namespace are judged. */
+    /** Returns whether workloads in this namespace are audited. */
     boolean judges(String namespace) {
         return !SYSTEM_NAMESPACES.contains(namespace) && !excluded.contains(namespace);
     }
 
-    /** @throws Unreadable when the server refuses or fails */
+    /**
+     * @throws Unreadable if the list request is denied or fails
+     */
     Stream<Item> all(Resource resource) {
         return listing(resource).orElse(List.of()).stream();
     }
 
-    /** The objects in the namespaces that are judged. */
+    /** Returns the objects in the audited namespaces. */
     Stream<Item> judged(Resource resource) {
         return all(resource).filter(each -> judges(each.namespace()));
     }
@@ -149,12 +154,15 @@ final class Cluster {
     private Api.Answer get(String path) {
         Api.Answer answer = server.apply(path);
         if (answer.code() == UNAUTHORIZED) {
-            throw new ClientException("the server does not accept the kubeconfig's credentials: " + answer.message());
+            throw new ClientException("the server rejected the kubeconfig's credentials: " + answer.message());
         }
         return answer;
     }
 
-    /** Most objects of a large cluster are copies of a template, which is judged in their place. */
+    /**
+     * Filters out objects created from a pod template, which make up most of a large cluster. The template is audited
+     * instead.
+     */
     private static boolean matters(Item item) {
         return switch (item.resource()) {
             case PODS -> item.namespace().equals("kube-system") || !Workload.isCopy(item);

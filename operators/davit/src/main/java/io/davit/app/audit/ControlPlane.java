@@ -5,7 +5,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What objects show of the control plane: kubeadm and its like run it as pods in {@code kube-system}; providers hide it. */
+/**
+ * Finds control plane components. kubeadm and similar tools run them as pods in {@code kube-system}; managed providers
+ * hide them.
+ */
 final class ControlPlane {
 
     private ControlPlane() {}
@@ -24,7 +27,9 @@ final class ControlPlane {
                 .toList();
     }
 
-    /** The value of a flag of a pod's first container, written as {@code --flag=value} or in two words. */
+    /**
+     * Returns the value of a flag of the pod's first container, given as {@code --flag=value} or {@code --flag value}.
+     */
     static Optional<String> flag(Item pod, String flag) {
         List<String> words = Stream.concat(pod.each("/spec/containers/0/command"), pod.each("/spec/containers/0/args"))
                 .map(word -> word.asString(""))
@@ -39,7 +44,7 @@ final class ControlPlane {
                 .findFirst();
     }
 
-    /** The API servers that keep renewing their identity Lease. */
+    /** Counts the API servers that are still renewing their identity Lease. */
     static long apiServers(Cluster cluster) {
         return cluster.all(Resource.LEASES)
                 .filter(lease -> lease.labels().containsKey("apiserver.kubernetes.io/identity"))

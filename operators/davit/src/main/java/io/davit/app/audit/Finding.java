@@ -3,10 +3,10 @@ package io.davit.app.audit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that breaks a point of the checklist.
+ * A violation found by a check.
  *
- * @param object null where the cluster as a whole lacks something
- * @param command what fixes it, or shows where to begin; words in capitals are for the user to fill in
+ * @param object the offending object, or null for a cluster-wide finding
+ * @param command a command that fixes or investigates it; uppercase words are placeholders
  */
 record Finding(@Nullable Item object, String message, String command) {
 

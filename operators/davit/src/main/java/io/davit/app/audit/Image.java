@@ -3,11 +3,11 @@ package io.davit.app.audit;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The reference of a container's image.
+ * A container image reference.
  *
- * @param name the last part of its repository, which mirrors keep
- * @param tag empty without one
- * @param pinned whether it has a digest
+ * @param name the last segment of the repository, which registry mirrors preserve
+ * @param tag the tag, or empty
+ * @param pinned whether the reference has a digest
  */
 record Image(String name, String tag, boolean pinned) {
 
@@ -18,7 +18,7 @@ record Image(String name, String tag, boolean pinned) {
         return new Image(last[0], last.length == 2 ? last[1] : "", reference.length == 2);
     }
 
-    /** Whether the reference leaves open which version runs. */
+    /** Returns whether the reference is not pinned to a version. */
     boolean floats() {
         return !pinned && (tag.isEmpty() || tag.equals("latest"));
     }

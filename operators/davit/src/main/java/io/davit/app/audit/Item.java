@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/** An object of the cluster. */
+/** An object listed from the cluster. */
 record Item(Resource resource, JsonNode json) {
 
     private static final Pattern SHELL_WORD = Pattern.compile("[\\w.:@/=+-]+");
@@ -17,7 +17,7 @@ record Item(Resource resource, JsonNode json) {
         return text("/metadata/name");
     }
 
-    /** Empty for objects in no namespace. */
+    /** Returns the namespace, or an empty string for a cluster-scoped object. */
     String namespace() {
         return text("/metadata/namespace");
     }
@@ -26,7 +26,7 @@ record Item(Resource resource, JsonNode json) {
         return json.at(pointer);
     }
 
-    /** Empty where the field is missing. */
+    /** Returns the string at a JSON pointer, or an empty string if it is missing. */
     String text(String pointer) {
         return json.at(pointer).asString("");
     }
@@ -46,12 +46,12 @@ record Item(Resource resource, JsonNode json) {
                 .findFirst();
     }
 
-    /** Such as {@code Deployment shop/web}. */
+    /** Returns a display name such as {@code Deployment shop/web}. */
     String title() {
         return resource.kind() + " " + (namespace().isEmpty() ? "" : namespace() + "/") + name();
     }
 
-    /** A kubectl command for this object. Names are quoted: those of roles may hold any character. */
+    /** Returns a kubectl command for this object. The name is quoted, because role names may contain any character. */
     String kubectl(String verb) {
         return "kubectl " + verb + " " + resource.qualified() + "/" + quoted(name()) + namespaceFlag();
     }
@@ -75,7 +75,7 @@ record Item(Resource resource, JsonNode json) {
         return strings;
     }
 
-    /** Whether a list of strings has one of the values. */
+    /** Returns whether a string array contains any of the values. */
     static boolean has(JsonNode list, String... values) {
         return list.valueStream().anyMatch(each -> List.of(values).contains(each.asString("")));
     }

@@ -5,7 +5,7 @@ import java.util.List;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** An audit for programs. */
+/** Renders an audit as JSON. */
 final class JsonReport {
 
     private JsonReport() {}

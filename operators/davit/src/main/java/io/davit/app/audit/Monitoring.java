@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/** The points about noticing trouble. */
+/** Checks for monitoring, alerting and logging. */
 final class Monitoring {
 
     private static final String RULES = "kubectl get prometheusrules -A";
@@ -20,8 +20,8 @@ final class Monitoring {
                                     "helm install monitoring prometheus-community/kube-prometheus-stack -n monitoring --create-namespace"))),
             new Point(
                     "alerts",
-                    "Alerts on key figures",
-                    cluster -> alerts(cluster, "key figures such as errors and latency", "")),
+                    "Alerts on key metrics",
+                    cluster -> alerts(cluster, "key metrics such as errors and latency", "")),
             new Point(
                     "logs",
                     "Collected logs",
@@ -32,28 +32,30 @@ final class Monitoring {
                                     "helm install fluent-bit fluent/fluent-bit -n logging --create-namespace"))),
             new Point(
                     "control-plane-health",
-                    "The health of the control plane is watched",
+                    "Control plane health is monitored",
                     cluster -> alerts(cluster, "the API server or etcd", "apiserver", "etcd")),
             new Point(
                     "resource-alerts",
-                    "Alerts on resource use",
-                    cluster -> alerts(cluster, "the use of CPU or memory", "cpu", "memory")),
+                    "Alerts on resource usage",
+                    cluster -> alerts(cluster, "CPU or memory usage", "cpu", "memory")),
             new Point(
                     "tracing",
                     "Distributed tracing",
                     cluster -> AddOn.TRACING.or(
                             cluster,
                             new Outcome.Question(
-                                    "No tracing backend runs in the cluster. Do applications send traces to one outside?",
+                                    "No tracing backend runs in the cluster. Do applications send traces to an external one?",
                                     "kubectl get pods -A -o yaml | grep OTEL_EXPORTER"))));
 
     private Monitoring() {}
 
-    /** Whether an alert's expression has one of the words. Objects show that only where the Prometheus operator keeps the rules. */
+    /**
+     * Checks that some alert expression contains one of the words. Alert rules are only visible as the Prometheus
+     * Operator's PrometheusRules.
+     */
     static Outcome alerts(Cluster cluster, String subject, String... words) {
         if (!cluster.serves(Resource.PROMETHEUS_RULES)) {
-            return new Outcome.Question(
-                    "Is somebody alerted about " + subject + "?", "promtool check rules RULES_FILE");
+            return new Outcome.Question("Are there alerts for " + subject + "?", "promtool check rules RULES_FILE");
         }
         return cluster.all(Resource.PROMETHEUS_RULES)
                 .filter(each -> each.each("/spec/groups")
@@ -63,6 +65,6 @@ final class Monitoring {
                         .anyMatch(expression -> Stream.of(words).anyMatch(expression::contains)))
                 .findFirst()
                 .<Outcome>map(found -> new Outcome.Passed("found " + found.title()))
-                .orElseGet(() -> Outcome.failed("no PrometheusRule has an alert about " + subject, RULES));
+                .orElseGet(() -> Outcome.failed("no PrometheusRule has an alert for " + subject, RULES));
     }
 }

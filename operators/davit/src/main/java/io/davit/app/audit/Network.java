@@ -9,12 +9,12 @@ import java.util.Map;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/** The points about addresses and traffic. */
+/** Checks for networking. */
 final class Network {
 
     static final List<Point> POINTS = List.of(
-            new Point("cni", "A CNI plugin that fits the scale", Network::cni),
-            new Point("address-ranges", "Sensible pod and service ranges", Network::ranges),
+            new Point("cni", "A CNI plugin suited to the cluster size", Network::cni),
+            new Point("address-ranges", "Adequate pod and Service CIDRs", Network::ranges),
             new Point("ingress", "An ingress controller with certificates", Network::ingress),
             new Point(
                     "external-dns",
@@ -22,7 +22,7 @@ final class Network {
                     cluster -> AddOn.EXTERNAL_DNS.or(
                             cluster,
                             new Outcome.Question(
-                                    "external-dns does not run. Who updates DNS records when an address changes?",
+                                    "external-dns is not running. How are DNS records updated when an address changes?",
                                     "kubectl get ingresses,services -A"))),
             new Point(
                     "service-mesh",
@@ -30,7 +30,7 @@ final class Network {
                     cluster -> AddOn.SERVICE_MESH.or(
                             cluster,
                             new Outcome.Question(
-                                    "No service mesh runs. Do services need mutual TLS, retries or traffic splitting?",
+                                    "No service mesh is running. Do services need mutual TLS, retries or traffic splitting?",
                                     "kubectl get services -A"))));
 
     private Network() {}
@@ -79,16 +79,16 @@ final class Network {
                     .forEach(range -> {
                         services.stream()
                                 .filter(other -> overlap(range, other))
-                                .forEach(other -> problems.add(
-                                        "its pod range " + range + " overlaps the service range " + other));
+                                .forEach(other ->
+                                        problems.add("its pod CIDR " + range + " overlaps the Service CIDR " + other));
                         pods.entrySet().stream()
                                 .filter(other -> overlap(range, other.getKey()))
                                 .limit(1)
-                                .forEach(other -> problems.add("its pod range " + range + " overlaps that of "
+                                .forEach(other -> problems.add("its pod CIDR " + range + " overlaps that of "
                                         + other.getValue().title()));
                         long capacity = node.at("/status/capacity/pods").asLong(0);
                         if (range.isV4() && (1L << (Integer.SIZE - range.length())) - 2 < capacity) {
-                            problems.add("its pod range " + range + " is too small for " + capacity + " pods");
+                            problems.add("its pod CIDR " + range + " is too small for " + capacity + " pods");
                         }
                         pods.put(range, node);
                     });
@@ -98,17 +98,17 @@ final class Network {
                     .forEach(address -> services.stream()
                             .filter(range -> range.contains(address))
                             .forEach(range ->
-                                    problems.add("its address " + address + " is in the service range " + range)));
+                                    problems.add("its address " + address + " is in the Service CIDR " + range)));
             problems.forEach(problem -> findings.add(node.finding(problem, node.kubectl("describe"))));
         }
         return Outcome.of(
                 findings.stream(),
                 pods.isEmpty() || services.isEmpty()
                         ? new Outcome.Question(
-                                "Objects do not show both ranges. Are they large enough, and apart from each other and from your networks?",
+                                "The pod and Service CIDRs are not both visible. Are they large enough, and disjoint from each other and your networks?",
                                 "kubectl get servicecidrs")
                         : new Outcome.Passed(
-                                "pod ranges are large enough, and apart from each other and from the service range"));
+                                "pod CIDRs are large enough, and overlap neither each other nor the Service CIDR"));
     }
 
     private static boolean overlap(Cidr one, Cidr other) {
@@ -119,7 +119,7 @@ final class Network {
         List<Item> ingresses = cluster.judged(Resource.INGRESSES).toList();
         if (ingresses.isEmpty()) {
             return new Outcome.Question(
-                    "There is no Ingress. Does traffic from outside arrive over TLS?", "kubectl get services -A");
+                    "There is no Ingress. Does external traffic use TLS?", "kubectl get services -A");
         }
         List<Item> classes = cluster.all(Resource.INGRESS_CLASSES).toList();
         return Outcome.of(
@@ -138,8 +138,8 @@ final class Network {
                                 : each.name().equals(wanted));
         return served
                 ? Stream.empty()
-                : Stream.of(ingress.finding(
-                        "has no IngressClass that exists, and no address", "kubectl get ingressclasses"));
+                : Stream.of(
+                        ingress.finding("has no existing IngressClass and no address", "kubectl get ingressclasses"));
     }
 
     private static Stream<Finding> withoutTls(Item ingress) {

@@ -3,25 +3,25 @@ package io.davit.app.audit;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** What the audit found out about one point. */
+/** The outcome of one check. */
 sealed interface Outcome {
 
-    /** The objects show that the point is followed. */
+    /** The cluster's objects satisfy the check. */
     record Passed(String evidence) implements Outcome {}
 
-    /** The objects show that it is not. */
+    /** The cluster's objects violate the check. */
     record Failed(List<Finding> findings) implements Outcome {}
 
-    /** Objects cannot show it: a person has to answer. */
+    /** The check cannot be automated and must be answered manually. */
     record Question(String question, String command) implements Outcome {}
 
-    /** Something that the point depends on could not be read. */
+    /** A resource that the check needs could not be read. */
     record Unknown(String reason, String command) implements Outcome {}
 
-    /** The user has left the point out. */
+    /** The user skipped the check. */
     record Skipped() implements Outcome {}
 
-    /** The findings, or the other outcome if there are none. */
+    /** Returns a failure with the findings, or {@code otherwise} if there are none. */
     static Outcome of(Stream<Finding> findings, Outcome otherwise) {
         List<Finding> all = findings.toList();
         return all.isEmpty() ? otherwise : new Failed(all);
@@ -35,7 +35,7 @@ sealed interface Outcome {
         return new Failed(List.of(Finding.ofCluster(message, command)));
     }
 
-    /** The word for it in reports. */
+    /** Returns the status shown in reports. */
     default String status() {
         return switch (this) {
             case Passed _ -> "pass";

@@ -3,13 +3,13 @@ package io.davit.app.audit;
 import java.util.function.Function;
 
 /**
- * A point of the checklist.
+ * One check in the production checklist.
  *
- * @param id its name in {@code --skip}, JSON and SARIF, which later releases keep
+ * @param id the ID used in {@code --skip}, JSON and SARIF; stable across releases
  */
 record Point(String id, String title, Function<Cluster, Outcome> check) {
 
-    /** A point that no object can show. */
+    /** Creates a check that can only be answered manually. */
     static Point question(String id, String title, String question, String command) {
         return new Point(id, title, _ -> new Outcome.Question(question, command));
     }

@@ -6,7 +6,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/** Finds bindings that grant too much. Named users and groups may be administrators; service accounts and groups such as {@code system:authenticated} may not. */
+/**
+ * Finds overly broad role bindings. Named users and groups may be administrators; service accounts and groups such as
+ * {@code system:authenticated} may not.
+ */
 final class Privileges {
 
     private static final Set<String> EVERYBODY =
@@ -32,7 +35,7 @@ final class Privileges {
                         "allows every request; set --authorization-mode=Node,RBAC", pod.kubectl("describe")));
         return Outcome.of(
                 Stream.concat(servers, bindings),
-                "no service account has all rights, and no built-in group of all users may write or read Secrets");
+                "no service account has full permissions, and no catch-all built-in group can write objects or read Secrets");
     }
 
     private static String roleOf(Item binding) {
@@ -51,18 +54,19 @@ final class Privileges {
             String account = account(subject, binding);
             if (account.isEmpty() && EVERYBODY.contains(name) && sensitive) {
                 return Stream.of(binding.finding(
-                        "lets " + name + " write or read Secrets, by " + role.title(), binding.kubectl("edit")));
+                        "lets " + name + " write objects or read Secrets through " + role.title(),
+                        binding.kubectl("edit")));
             }
             if (!account.isEmpty() && everything && cluster.judges(account.substring(0, account.indexOf('/')))) {
                 return Stream.of(binding.finding(
-                        "gives the service account " + account + " all rights, by " + role.title(),
+                        "grants service account " + account + " full permissions through " + role.title(),
                         "davit rights compare " + Item.quoted(account) + " AUDIT_LOG"));
             }
             return Stream.empty();
         });
     }
 
-    /** {@code namespace/name} of the service accounts that a subject means; empty for other subjects. */
+    /** Returns {@code namespace/name} for a subject that refers to service accounts, otherwise an empty string. */
     private static String account(JsonNode subject, Item binding) {
         String name = subject.path("name").asString("");
         if (subject.path("kind").asString("").equals("ServiceAccount")) {

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Set;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The production checklist, applied to one cluster. It only lists objects. */
+/** The results of running the production checklist against one cluster. The audit only lists objects. */
 public final class ProductionAudit {
 
     private record Area(String name, List<Point> points) {}
@@ -32,7 +32,7 @@ public final class ProductionAudit {
         this.results = results;
     }
 
-    /** The names of all points, in order. */
+    /** Returns the IDs of all checks, in order. */
     public static List<String> points() {
         return CHECKLIST.stream()
                 .flatMap(area -> area.points().stream())
@@ -41,11 +41,11 @@ public final class ProductionAudit {
     }
 
     /**
-     * Reads the cluster and judges it.
+     * Reads the cluster and runs the checks.
      *
-     * @param skipped names of points to leave out
-     * @param excluded namespaces whose applications are not judged
-     * @throws ClientException when the server cannot be reached, or does not accept the credentials
+     * @param skipped IDs of the checks to skip
+     * @param excluded namespaces to exclude from workload checks
+     * @throws ClientException if the server is unreachable or rejects the credentials
      */
     public static ProductionAudit of(Api api, Set<String> skipped, Set<String> excluded, Instant now) {
         Cluster cluster = new Cluster(api::get, excluded, now);
@@ -73,12 +73,12 @@ public final class ProductionAudit {
         return results.stream().anyMatch(each -> each.outcome() instanceof Outcome.Failed);
     }
 
-    /** Whether everything that the points depend on could be read. */
+    /** Returns whether every resource that the checks need could be read. */
     public boolean isComplete() {
         return results.stream().noneMatch(each -> each.outcome() instanceof Outcome.Unknown);
     }
 
-    /** The report for people, with at most so many findings for each point. */
+    /** Returns the text report, with at most {@code findings} findings per check. */
     public List<String> lines(int findings) {
         return TextReport.lines(server, version, results, findings);
     }

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A version of a component, without what vendors append. */
+/** A component version, without vendor suffixes. */
 record Release(int major, int minor, int patch) implements Comparable<Release> {
 
     private static final Pattern VERSION = Pattern.compile("v?(\\d{1,4})\\.(\\d{1,4})(?:\\.(\\d{1,4}))?");
@@ -13,7 +13,7 @@ record Release(int major, int minor, int patch) implements Comparable<Release> {
             .thenComparingInt(Release::minor)
             .thenComparingInt(Release::patch);
 
-    /** Reads {@code v1.33.4-eks-1}, {@code 3.5.21-0} and their like. */
+    /** Parses versions such as {@code v1.33.4-eks-1} and {@code 3.5.21-0}. */
     static Optional<Release> of(String text) {
         Matcher found = VERSION.matcher(text);
         if (!found.lookingAt()) {
@@ -25,7 +25,7 @@ record Release(int major, int minor, int patch) implements Comparable<Release> {
                 found.group(3) == null ? 0 : Integer.parseInt(found.group(3))));
     }
 
-    /** Such as {@code 1.33}. */
+    /** Returns the minor release, such as {@code 1.33}. */
     String line() {
         return major + "." + minor;
     }

@@ -29,7 +29,7 @@ enum Resource {
     CLUSTER_ROLE_BINDINGS("rbac.authorization.k8s.io/v1", "clusterrolebindings", "ClusterRoleBinding"),
     WEBHOOKS("admissionregistration.k8s.io/v1", "validatingwebhookconfigurations", "ValidatingWebhookConfiguration"),
 
-    // Older clusters, and those without the add-on, do not serve the following.
+    // Older clusters, and clusters without the add-on, do not serve the following.
     SERVICE_CIDRS("networking.k8s.io/v1", "servicecidrs", "ServiceCIDR", true),
     POLICIES("admissionregistration.k8s.io/v1", "validatingadmissionpolicies", "ValidatingAdmissionPolicy", true),
     POLICY_BINDINGS(
@@ -68,12 +68,12 @@ enum Resource {
         return kind;
     }
 
-    /** Whether a 404 means that there are no such objects. */
+    /** Returns whether a 404 response is treated as an empty list. */
     boolean optional() {
         return optional;
     }
 
-    /** The name that kubectl takes, such as {@code deployments.apps}. */
+    /** Returns the qualified name for kubectl, such as {@code deployments.apps}. */
     String qualified() {
         int slash = apiVersion.indexOf('/');
         return slash < 0 ? plural : plural + "." + apiVersion.substring(0, slash);

@@ -3,14 +3,14 @@ package io.davit.app.audit;
 import java.util.List;
 import java.util.Optional;
 
-/** A point with its outcome. */
+/** A check and its outcome. */
 record Result(String area, Point point, Outcome outcome) {
 
     List<Finding> findings() {
         return outcome instanceof Outcome.Failed failed ? failed.findings() : List.of();
     }
 
-    /** One line about the outcome. */
+    /** Returns a one-line summary of the outcome. */
     String message() {
         return switch (outcome) {
             case Outcome.Passed passed -> passed.evidence();
@@ -18,11 +18,11 @@ record Result(String area, Point point, Outcome outcome) {
                 failed.findings().size() + (failed.findings().size() == 1 ? " finding" : " findings");
             case Outcome.Question question -> question.question();
             case Outcome.Unknown unknown -> unknown.reason();
-            case Outcome.Skipped _ -> "left out by --skip";
+            case Outcome.Skipped _ -> "skipped by --skip";
         };
     }
 
-    /** The command that helps with a question or an unknown point; findings have their own. */
+    /** Returns the suggested command for a manual or unknown check. Findings carry their own commands. */
     Optional<String> command() {
         return switch (outcome) {
             case Outcome.Question question -> Optional.of(question.command());

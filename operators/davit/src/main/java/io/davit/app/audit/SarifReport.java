@@ -10,8 +10,8 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * An audit for code scanning tools: a rule for each point, and a result for each finding. Questions are results of the kind {@code review}, and points
- * that could not be checked of the kind {@code open}.
+ * Renders an audit as SARIF, with one rule per check and one result per finding. Manual checks are results of kind
+ * {@code review}, and checks that could not run are of kind {@code open}.
  *
  * @see <a href="https://docs.oasis-open.org/sarif/sarif/v2.1.0/sarif-v2.1.0.html">SARIF 2.1.0</a>
  */
@@ -51,7 +51,7 @@ final class SarifReport {
         result.putObject("message").put("text", finding.text() + "\nCommand: " + finding.command());
         Item item = finding.object();
         ObjectNode location = result.putArray("locations").addObject();
-        // Code hosts drop results without a file, so each object stands in for one.
+        // Code scanning services drop results without a file, so each object is reported as one.
         location.putObject("physicalLocation")
                 .putObject("artifactLocation")
                 .put("uri", item == null ? "cluster" : uri(item));

@@ -9,10 +9,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/** The points about who and what may do harm. */
+/** Checks for security. */
 final class Security {
 
-    /** The oldest minor release of Kubernetes that gets patches while 1.36 is the newest. */
+    /** The oldest Kubernetes minor release that still receives patches, as of 1.36. */
     private static final Release MAINTAINED = new Release(1, 34, 0);
 
     private static final String ENFORCE = "pod-security.kubernetes.io/enforce";
@@ -21,7 +21,7 @@ final class Security {
             new Point("least-privilege", "RBAC with least privilege", Privileges::check),
             new Point("network-policies", "Network policies between pods", Security::networkPolicies),
             new Point("security-contexts", "Security contexts of pods", Security::securityContexts),
-            new Point("audit-log", "An audit log, kept centrally", Security::auditLog),
+            new Point("audit-log", "Centrally stored audit log", Security::auditLog),
             new Point("updates", "Regular updates of cluster and images", Security::updates),
             new Point("admission-control", "Image scans and admission control", Security::admissionControl));
 
@@ -37,10 +37,10 @@ final class Security {
                                 .noneMatch(policy -> each.isSelectedBy(policy, "/spec/podSelector")))
                         .map(each -> each.item()
                                 .finding(
-                                        "no NetworkPolicy limits who may connect to its pods",
+                                        "no NetworkPolicy restricts ingress to its pods",
                                         "kubectl get networkpolicies"
                                                 + each.item().namespaceFlag())),
-                "no workload lacks a NetworkPolicy for ingress");
+                "every workload has an ingress NetworkPolicy");
     }
 
     private static Outcome securityContexts(Cluster cluster) {
@@ -49,7 +49,7 @@ final class Security {
                         .flatMap(each -> each.ofContainers(
                                 container -> risks(each.pod(), container.path("securityContext")),
                                 _ -> each.item().kubectl("edit"))),
-                "no container is privileged, may run as root or shares namespaces with its node");
+                "no container is privileged, can run as root or uses host namespaces");
     }
 
     private static List<String> risks(JsonNode pod, JsonNode context) {
@@ -66,7 +66,7 @@ final class Security {
         }
         if (context.path("allowPrivilegeEscalation").asBoolean(true)
                 && !pod.at("/os/name").asString("").equals("windows")) {
-            risks.add("may gain privileges (set allowPrivilegeEscalation: false)");
+            risks.add("allows privilege escalation (set allowPrivilegeEscalation: false)");
         }
         Stream.of("hostNetwork", "hostPID", "hostIPC")
                 .filter(field -> pod.path(field).asBoolean(false))
@@ -91,7 +91,7 @@ final class Security {
                 !servers.isEmpty() && servers.stream().allMatch(sends)
                         ? new Outcome.Passed("every API server sends its audit events to a webhook")
                         : new Outcome.Question(
-                                "Is an audit log written, and kept away from the control plane's machines?",
+                                "Is audit logging enabled, and is the log stored off the control plane machines?",
                                 "kubectl get --raw /metrics | grep apiserver_audit_event_total"));
     }
 
@@ -106,8 +106,8 @@ final class Security {
         Stream<Finding> images = Workload.judged(cluster)
                 .flatMap(each -> each.ofContainers(
                         container -> Image.of(container).floats()
-                                ? List.of("has the image "
-                                        + container.path("image").asString("") + ", which names no version")
+                                ? List.of("uses image "
+                                        + container.path("image").asString("") + ", which is not pinned to a version")
                                 : List.of(),
                         name -> each.item().kubectl("set image") + " " + name + "=IMAGE:VERSION"));
         return Outcome.of(

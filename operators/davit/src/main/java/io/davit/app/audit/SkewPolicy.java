@@ -3,16 +3,17 @@ package io.davit.app.audit;
 import java.util.Optional;
 
 /**
- * Which versions work together. Each rule returns what is wrong, if anything.
+ * The version compatibility rules. Each method returns a description of the violation, if any.
  *
  * @see <a href="https://kubernetes.io/releases/version-skew-policy/">Version skew policy</a>
- * @see <a href="https://github.com/containerd/containerd/blob/main/RELEASES.md#kubernetes-support">containerd's support of Kubernetes</a>
+ * @see <a href="https://github.com/containerd/containerd/blob/main/RELEASES.md#kubernetes-support">containerd's
+ *     Kubernetes support</a>
  */
 final class SkewPolicy {
 
     private SkewPolicy() {}
 
-    /** For kubelet and kube-proxy, against the oldest and the newest API server. */
+    /** Checks a kubelet or kube-proxy against the oldest and the newest API server. */
     static Optional<String> ofNodeAgent(Release agent, Release oldest, Release newest) {
         int allowed = allowedSkew(agent);
         if (agent.minor() > oldest.minor()) {
@@ -35,7 +36,7 @@ final class SkewPolicy {
         return agent.minor() < 25 ? 2 : 3;
     }
 
-    /** For API servers, controller managers and schedulers. */
+    /** Checks an API server, controller manager or scheduler. */
     static Optional<String> ofControlPlane(Release component, Release oldest, Release newest, boolean isApiServer) {
         if (!isApiServer && component.minor() > oldest.minor()) {
             return Optional.of(component + " is newer than the API server " + oldest);
@@ -44,12 +45,12 @@ final class SkewPolicy {
             case 0 -> Optional.empty();
             case 1 ->
                 Optional.of(component + " is a minor version older than the API server " + newest
-                        + ", which is meant only for the time of an upgrade");
+                        + ", which is only supported during an upgrade");
             default -> Optional.of(component + " is more than 1 minor version older than the API server " + newest);
         };
     }
 
-    /** kubeadm needs 3.5.11 since 1.31, for its health checks. */
+    /** Checks etcd. Since 1.31, kubeadm requires 3.5.11 for its health checks. */
     static Optional<String> ofEtcd(Release etcd, Release kubernetes) {
         Release least = kubernetes.minor() >= 31
                 ? new Release(3, 5, 11)
@@ -65,7 +66,7 @@ final class SkewPolicy {
             default ->
                 kubelet.minor() >= 24
                         ? Optional.of("Kubernetes " + kubelet.line()
-                                + " has no support for Docker Engine; use containerd or CRI-O")
+                                + " does not support Docker Engine; use containerd or CRI-O")
                         : atLeast(runtime, version, new Release(20, 10, 0), kubelet);
         };
     }
@@ -87,8 +88,8 @@ final class SkewPolicy {
 
     private static Optional<String> atLeast(String name, Release version, Release least, Release kubernetes) {
         return version.isBefore(least)
-                ? Optional.of(name + " " + version + " is too old: Kubernetes " + kubernetes.line()
-                        + " is supported with " + least + " or later")
+                ? Optional.of(name + " " + version + " is too old: Kubernetes " + kubernetes.line() + " requires "
+                        + least + " or later")
                 : Optional.empty();
     }
 }

@@ -5,25 +5,25 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The points about volumes. */
+/** Checks for storage. */
 final class Storage {
 
     private static final String DEFAULT = "storageclass.kubernetes.io/is-default-class";
 
     static final List<Point> POINTS = List.of(
-            new Point("storage-fit", "Storage that fits the workload", Storage::fit),
-            new Point("storage-classes", "Storage classes, and a default one", Storage::classes),
+            new Point("storage-fit", "Storage suited to the workload", Storage::fit),
+            new Point("storage-classes", "StorageClasses, including a default", Storage::classes),
             new Point("volume-backups", "Backups of volumes", Backups::volumes),
             Point.question(
                     "storage-performance",
                     "Storage performance was tested",
-                    "Were latency and throughput of each storage class measured, and of etcd's disks?",
+                    "Have latency and throughput been measured for each StorageClass and for etcd's disks?",
                     "fio --name=trial --directory=DIR --rw=write --fdatasync=1 --bs=4k --size=64m"),
             new Point(
                     "storage-monitoring",
                     "Storage is monitored",
                     cluster -> Monitoring.alerts(
-                            cluster, "volumes that fill up", "kubelet_volume_stats", "persistentvolume")));
+                            cluster, "volumes filling up", "kubelet_volume_stats", "persistentvolume")));
 
     private Storage() {}
 
@@ -38,7 +38,7 @@ final class Storage {
             }
             return !phase.equals("Bound") && !wanted.isEmpty() && !classes.contains(wanted)
                     ? Stream.of(claim.finding(
-                            "waits for the StorageClass " + wanted + ", which does not exist",
+                            "is waiting for StorageClass " + wanted + ", which does not exist",
                             "kubectl get storageclasses"))
                     : Stream.empty();
         });
@@ -74,7 +74,7 @@ final class Storage {
             default ->
                 new Outcome.Failed(defaults.stream()
                         .map(each -> each.finding(
-                                "is one of " + defaults.size() + " defaults",
+                                "is one of " + defaults.size() + " default StorageClasses",
                                 each.kubectl("annotate") + " " + DEFAULT + "-"))
                         .toList());
         };

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
 
-/** An audit for a terminal: the checklist by area, then the questions. */
+/** Renders an audit as text: the checklist by area, then the manual checks. */
 final class TextReport {
 
     private static final String INDENT = " ".repeat(11);
@@ -29,14 +29,14 @@ final class TextReport {
                 .filter(each -> each.outcome() instanceof Outcome.Question)
                 .toList();
         if (!questions.isEmpty()) {
-            lines.addAll(List.of("", "Questions that objects cannot answer"));
+            lines.addAll(List.of("", "Manual checks"));
             questions.forEach(question -> add(lines, question, most));
         }
         Function<String, Long> count = status -> results.stream()
                 .filter(each -> each.outcome().status().equals(status))
                 .count();
         lines.add("");
-        lines.add("%d passed, %d failed, %d to answer yourself, %d unknown, %d skipped"
+        lines.add("%d passed, %d failed, %d manual, %d unknown, %d skipped"
                 .formatted(
                         count.apply("pass"),
                         count.apply("fail"),

@@ -6,29 +6,29 @@ import java.util.Set;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/** The points about changing a running cluster. */
+/** Checks for upgrades and maintenance. */
 final class Upgrades {
 
     static final List<Point> POINTS = List.of(
             Point.question(
                     "upgrade-plan",
                     "An upgrade plan",
-                    "Is there a plan that goes one minor version at a time, control plane first?",
+                    "Is there a plan to upgrade one minor version at a time, control plane first?",
                     "kubeadm upgrade plan"),
             Point.question(
                     "upgrade-trial",
-                    "Upgrades are tried in a test environment",
-                    "Is each upgrade tried on a copy first, and does anybody still use deprecated APIs?",
+                    "Upgrades are rehearsed in a test environment",
+                    "Is each upgrade rehearsed on a test cluster, and are deprecated APIs still in use?",
                     "kubectl get --raw /metrics | grep apiserver_requested_deprecated_apis"),
             new Point("node-maintenance", "A maintenance policy for nodes", Upgrades::maintenance),
-            new Point("rollback", "Rollback is written down", Upgrades::rollback),
+            new Point("rollback", "Rollback is documented", Upgrades::rollback),
             new Point(
                     "declarative-management",
                     "Declarative management (Cluster API) was considered",
                     cluster -> AddOn.CLUSTER_API.or(
                             cluster,
                             new Outcome.Question(
-                                    "Can the cluster be made again from a description, as by Cluster API?",
+                                    "Can the cluster be recreated from a declarative definition, such as with Cluster API?",
                                     "clusterctl describe cluster NAME"))));
 
     private Upgrades() {}
@@ -56,10 +56,10 @@ final class Upgrades {
                                 .mapToInt(Workload::replicas)
                                 .sum()))
                 .map(budget ->
-                        budget.finding("never allows an eviction, so a drain waits for ever", budget.kubectl("edit")));
+                        budget.finding("never allows an eviction, so a drain blocks forever", budget.kubectl("edit")));
         return Outcome.of(
                 Stream.concat(unguarded, blocking),
-                "no replicated workload lacks a PodDisruptionBudget, and none blocks a drain");
+                "every replicated workload has a PodDisruptionBudget, and none blocks a drain");
     }
 
     private static boolean allowsNothing(Item budget, int replicas) {
@@ -78,10 +78,10 @@ final class Upgrades {
                         .map(Workload::item)
                         .filter(each -> each.at("/spec/revisionHistoryLimit").asInt(1) == 0)
                         .map(each -> each.finding(
-                                "keeps no revisions, so kubectl rollout undo cannot work",
+                                "keeps no revision history, so kubectl rollout undo cannot work",
                                 each.kubectl("patch") + " -p '{\"spec\":{\"revisionHistoryLimit\":10}}'")),
                 new Outcome.Question(
-                        "Is it written down how an upgrade of the cluster, and of each application, is undone?",
+                        "Is the rollback procedure documented for the cluster and for each application?",
                         "helm history RELEASE"));
     }
 }

@@ -10,21 +10,29 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Applies the {@link SkewPolicy} to each component. One whose version no object shows becomes a question. */
+/**
+ * Applies the {@link SkewPolicy} to each component. A component whose version is not visible becomes a manual check.
+ */
 final class Versions {
 
     private static final String NODES = "kubectl get nodes -o wide";
     private static final Set<String> RUNTIMES = Set.of("containerd", "cri-o", "docker");
 
     static final List<Point> POINTS = List.of(
-            new Point("version-control-plane", "Control plane components have one version", Versions::controlPlane),
-            new Point("version-kubelet", "Kubelets suit the API server", Versions::kubelets),
-            new Point("version-kube-proxy", "kube-proxy suits the API server and the kubelets", Versions::proxies),
-            new Point("version-etcd", "etcd suits the release", Versions::etcd),
-            new Point("version-container-runtime", "Container runtimes suit their kubelets", Versions::runtimes),
+            new Point("version-control-plane", "Control plane components run the same version", Versions::controlPlane),
+            new Point("version-kubelet", "Kubelets are compatible with the API server", Versions::kubelets),
+            new Point(
+                    "version-kube-proxy",
+                    "kube-proxy is compatible with the API server and kubelets",
+                    Versions::proxies),
+            new Point("version-etcd", "etcd is compatible with the Kubernetes version", Versions::etcd),
+            new Point(
+                    "version-container-runtime",
+                    "Container runtimes are compatible with their kubelets",
+                    Versions::runtimes),
             new Point(
                     "version-kubectl",
-                    "kubectl suits the API server",
+                    "kubectl is compatible with the API server",
                     cluster -> new Outcome.Question(
                             "Is every kubectl within one minor version of "
                                     + cluster.version().line() + "?",
@@ -88,7 +96,8 @@ final class Versions {
                 (_, version) -> SkewPolicy.ofEtcd(version, newest),
                 "kubeadm upgrade plan",
                 new Outcome.Question(
-                        "Objects do not show etcd's version. Does it suit Kubernetes " + newest.line() + "?",
+                        "The etcd version is not visible in the cluster. Is it compatible with Kubernetes "
+                                + newest.line() + "?",
                         "etcdctl endpoint status --cluster -w table"));
     }
 
@@ -104,7 +113,7 @@ final class Versions {
                         runtime.apply(node)[0], version, ofKubelet(node).orElse(cluster.version())),
                 NODES,
                 new Outcome.Question(
-                        "Not every node reports containerd or CRI-O. Does each runtime support its kubelet's release?",
+                        "Not every node reports containerd or CRI-O. Does each runtime support its kubelet's version?",
                         NODES));
     }
 
@@ -132,7 +141,7 @@ final class Versions {
                 seen ? new Outcome.Passed(found) : unseen);
     }
 
-    /** The oldest first. */
+    /** Returns the API server versions, oldest first. */
     private static List<Release> apiServers(Cluster cluster) {
         return Stream.concat(
                         Stream.of(cluster.version()),

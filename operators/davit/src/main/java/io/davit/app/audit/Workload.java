@@ -7,13 +7,13 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/** An object that runs pods, with their template; or a pod that has no such object. */
+/** A workload resource with its pod template, or a standalone pod. */
 record Workload(Item item, JsonNode template) {
 
     private static final Set<String> WITH_TEMPLATE =
             Set.of("Deployment", "ReplicaSet", "StatefulSet", "DaemonSet", "Job", "CronJob");
 
-    /** Those of all namespaces, without finished pods and Jobs. */
+    /** Returns the workloads in all namespaces, excluding finished pods and Jobs. */
     static Stream<Workload> all(Cluster cluster) {
         return of(
                 cluster,
@@ -30,7 +30,7 @@ record Workload(Item item, JsonNode template) {
         return all(cluster).filter(each -> cluster.judges(each.item.namespace()));
     }
 
-    /** Deployments and StatefulSets that are judged, and not scaled to zero. */
+    /** Returns the audited Deployments and StatefulSets that are not scaled to zero. */
     static Stream<Workload> replicated(Cluster cluster) {
         return of(cluster, Resource.DEPLOYMENTS, Resource.STATEFUL_SETS)
                 .filter(each -> cluster.judges(each.item.namespace()) && each.replicas() > 0);
@@ -49,7 +49,7 @@ record Workload(Item item, JsonNode template) {
                         }));
     }
 
-    /** Whether it was made from the template of another workload. */
+    /** Returns whether the object was created from another workload's template. */
     static boolean isCopy(Item item) {
         return item.each("/metadata/ownerReferences")
                 .anyMatch(owner -> owner.path("controller").asBoolean(false)
@@ -77,21 +77,21 @@ record Workload(Item item, JsonNode template) {
         return template.path("spec");
     }
 
-    /** Init containers, too. */
+    /** Returns all containers, including init containers. */
     Stream<JsonNode> containers() {
         return Stream.concat(
                 pod().path("initContainers").valueStream(),
                 pod().path("containers").valueStream());
     }
 
-    /** Whether the label selector at the pointer of another object selects its pods. */
+    /** Returns whether the label selector at {@code pointer} in another object selects this workload's pods. */
     boolean isSelectedBy(Item other, String pointer) {
         return other.namespace().equals(item.namespace())
                 && other.at(pointer).isObject()
                 && LabelSelector.of(other.at(pointer)).matches(Item.strings(template.at("/metadata/labels")));
     }
 
-    /** A finding for each container about which the function has complaints. */
+    /** Returns a finding for each container for which {@code complaints} reports problems. */
     Stream<Finding> ofContainers(Function<JsonNode, List<String>> complaints, Function<String, String> command) {
         return containers().flatMap(container -> {
             String name = container.path("name").asString("");

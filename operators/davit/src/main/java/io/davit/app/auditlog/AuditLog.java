@@ -26,8 +26,8 @@ import tools.jackson.databind.ObjectReader;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Reads the events of audit logs one after the other, whatever the size of the files: lines of JSON as API servers write them, lists of events as
- * they send them to webhooks, and either as other programs lay it out. Compressed files are recognized by their first bytes.
+ * Streams events from audit logs of any size. Accepts JSON lines as API servers write them, event lists as sent to
+ * audit webhooks, and reformatted variants of both. Compression is detected from the magic bytes.
  *
  * @see <a href="https://kubernetes.io/docs/reference/config-api/apiserver-audit.v1/#audit-k8s-io-v1-Event">Event</a>
  */
@@ -36,10 +36,10 @@ public final class AuditLog {
     private static final int BUFFER = 1 << 16;
     private static final int GZIP = 0x1f8b;
 
-    /** A log may have some, where copies were cut; another file has nothing else. */
+    /** An audit log may have a few truncated lines; a file with more invalid lines than this is not an audit log. */
     private static final int MOST_DAMAGED = 500;
 
-    /** Leaves the file open: what follows a damaged line is read, too. */
+    /** Does not close the source, so that reading can resume after an invalid line. */
     private static final ObjectReader EVENTS = Json.mapper()
             .reader()
             .without(StreamReadFeature.AUTO_CLOSE_SOURCE)
@@ -51,20 +51,22 @@ public final class AuditLog {
     private long damaged;
 
     /**
-     * @param fields those of an event that are read; the others are skipped
-     * @param listener gets each event after the stage {@code RequestReceived}
+     * @param fields the event fields to read; others are skipped
+     * @param listener receives every event except those of stage {@code RequestReceived}
      */
     public AuditLog(Set<String> fields, Consumer<ObjectNode> listener) {
         this.fields = fields;
         this.listener = listener;
     }
 
-    /** How many events there were, each stage of a request being one. */
+    /** Returns the number of events, counting each stage of a request separately. */
     public long events() {
         return events;
     }
 
-    /** How many lines were no JSON, as the last one of a file that was copied while it grew. */
+    /**
+     * Returns the number of lines that were not valid JSON, such as the last line of a file copied while being written.
+     */
     public long damaged() {
         return damaged;
     }
@@ -74,7 +76,7 @@ public final class AuditLog {
         try (InputStream in = uncompressed(file.toString().equals("-") ? System.in : Files.newInputStream(file))) {
             read(in);
         } catch (NoSuchFileException e) {
-            throw new ClientException("there is no file " + file, e);
+            throw new ClientException(file + " does not exist", e);
         } catch (IOException e) {
             throw new ClientException("cannot read " + file + ": " + e.getMessage(), e);
         }
@@ -92,7 +94,7 @@ public final class AuditLog {
         try {
             readEvents(in);
         } catch (EOFException e) {
-            damaged++; // a compressed file that was copied while it grew
+            damaged++; // a compressed file that was copied while being written
         } catch (JacksonIOException e) {
             if (!(e.getCause() instanceof EOFException)) {
                 throw new IOException(e.getMessage(), e);
@@ -114,21 +116,21 @@ public final class AuditLog {
                 damaged++;
                 if (damaged > MOST_DAMAGED) {
                     throw new ClientException(
-                            "more than %,d lines are no JSON: is it an audit log?".formatted(MOST_DAMAGED), e);
+                            "more than %,d lines are not valid JSON: is this an audit log?".formatted(MOST_DAMAGED), e);
                 }
                 rest = afterLine(parser, rest);
             }
         }
     }
 
-    /** What follows the line that the parser has stopped in. */
+    /** Returns the input that follows the line in which the parser failed. */
     private static InputStream afterLine(JsonParser parser, InputStream in) throws IOException {
         ByteArrayOutputStream buffered = new ByteArrayOutputStream();
         parser.releaseBuffered(buffered);
         PushbackInputStream rest =
                 new PushbackInputStream(new SequenceInputStream(new ByteArrayInputStream(buffered.toByteArray()), in));
         int next = rest.read();
-        // where the parser has read the end of the line already, another event begins
+        // if the parser has already consumed the line end, the next event starts here
         while (next >= 0 && next != '\n' && next != '{') {
             next = rest.read();
         }

@@ -1,4 +1,4 @@
-/** Reads the audit logs of API servers. */
+/** Reads API server audit logs. */
 @NullMarked
 package io.davit.app.auditlog;
 

@@ -45,41 +45,42 @@ import picocli.CommandLine.Spec;
 /** {@code davit bench}: the whole-system benchmark. */
 @Command(
         name = "bench",
-        description = "Measures a server of its own, over TLS and authenticated, beside a raw server and a bare log.",
-        footer = {"", "Loopback only, in a temporary directory, and it ends by itself: 10 minutes, or 2 with --short."},
+        description =
+                "Benchmarks a private Davit server, with TLS and authentication, against two baselines: a raw server and a bare log.",
+        footer = {"", "Uses only loopback and a temporary directory. Takes 10 minutes, or 2 with --short."},
         mixinStandardHelpOptions = true)
 public final class BenchCommand implements Callable<Integer> {
 
-    /** The launcher enables huge pages for this many nodes or more, and so does the benchmark. */
+    /** The launcher enables huge pages from this node count upwards, and so does the benchmark. */
     private static final int MANY_NODES = 100;
 
     private static final int OBJECTS = 50_000;
     private static final int OBJECTS_SHORT = 3_000;
 
-    /** Thrice what an object takes: collecting needs room. */
+    /** Three times an object's size, to leave headroom for garbage collection. */
     private static final long ROOM_PER_OBJECT = 5_000;
 
     private static final int WATCHERS = 1_000;
     private static final int WATCHERS_SHORT = 100;
 
-    /** The store and the logs beside it take turns of this length, so often. */
+    /** The store and the baseline logs are measured in alternating turns of this length. */
     private static final Duration TURN = Duration.ofMillis(250);
 
-    /** Where one turn is all. */
+    /** The duration of a measurement that has a single turn. */
     private static final Duration LONG_TURN = Duration.ofSeconds(2);
 
     private static final int TURNS = 30;
     private static final int TURNS_SHORT = 4;
 
-    /** Custom resources that operators reconcile. */
+    /** The number of custom resources that operators reconcile. */
     private static final int RESOURCES = 10_000;
 
     private static final int RESOURCES_SHORT = 1_000;
 
-    /** Objects that controllers delete with their owner. */
+    /** The number of dependents that are garbage collected with their owner. */
     private static final int DEPENDENTS = 10_000;
 
-    /** Objects that controllers delete with their namespace. */
+    /** The number of objects that are deleted with their namespace. */
     private static final int CONTENT = 5_000;
 
     private static final int AUTOSCALERS = 10_000;
@@ -94,19 +95,19 @@ public final class BenchCommand implements Callable<Integer> {
     @Option(
             names = "--short",
             description =
-                    "A minute or two, without security, admission, autoscalers and controllers; figures vary more.")
+                    "Runs for a minute or two, skipping security, admission, autoscalers and controllers. Results vary more.")
     private boolean brief;
 
     @Option(
             names = "--objects",
             paramLabel = "N",
-            description = "Objects of 1.5 KB to list (default: " + OBJECTS + ", short: " + OBJECTS_SHORT + ").")
+            description = "Number of 1.5 KB objects to list (default: " + OBJECTS + ", short: " + OBJECTS_SHORT + ").")
     private @Nullable Integer objects;
 
     @Option(
             names = "--watchers",
             paramLabel = "N",
-            description = "Connections that watch (default: " + WATCHERS + ", short: " + WATCHERS_SHORT + ").")
+            description = "Number of watch connections (default: " + WATCHERS + ", short: " + WATCHERS_SHORT + ").")
     private @Nullable Integer watchers;
 
     @Option(
@@ -114,14 +115,14 @@ public final class BenchCommand implements Callable<Integer> {
             paramLabel = "PARTS",
             split = ",",
             description =
-                    "Measures only these: server, security, admission, store, operators, webhooks, scheduler, autoscalers, workloads, controllers.")
+                    "Runs only these benchmarks: server, security, admission, store, operators, webhooks, scheduler, autoscalers, workloads, controllers.")
     private @Nullable List<Part> only;
 
     @Option(
             names = "--etcd-servers",
             paramLabel = "URL",
-            description = "Keeps Davit's objects on this etcd, without TLS, under keys that are deleted again."
-                    + " Davit compacts its history.")
+            description =
+                    "Stores Davit's objects in this etcd, without TLS, under temporary keys. Davit compacts this etcd's history.")
     private @Nullable String etcd;
 
     @Mixin
@@ -130,7 +131,7 @@ public final class BenchCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    /** What has a table of its own. */
+    /** A benchmark with its own results table. */
     private enum Part {
         SERVER,
         SECURITY,
@@ -166,14 +167,14 @@ public final class BenchCommand implements Callable<Integer> {
         Scale scale = brief ? Scale.BRIEF : Scale.FULL;
         return switch (part) {
             case SERVER -> measureServer(progress);
-            case SECURITY -> "what security costs\n" + SecurityBench.run(options(), progress);
+            case SECURITY -> "security overhead\n" + SecurityBench.run(options(), progress);
             case ADMISSION -> AdmissionBench.run(options(), progress);
-            case STORE -> "durable creates of the store alone\n" + storeAlone();
+            case STORE -> "durable creates, store only\n" + storeAlone();
             case OPERATORS -> measureOperators(progress);
             case WEBHOOKS -> "webhooks\n" + WebhookBench.run(turn, progress);
             case SCHEDULER -> "scheduler\n" + SchedulingBench.run(turn, progress);
             case AUTOSCALERS ->
-                String.format(Locale.ROOT, "%,d autoscalers, with an API server that only answers%n", AUTOSCALERS)
+                String.format(Locale.ROOT, "%,d autoscalers, with a stub API server%n", AUTOSCALERS)
                         + AutoscalingBench.run(AUTOSCALERS, progress);
             case WORKLOADS ->
                 String.format(Locale.ROOT, "workloads on %,d simulated nodes%n", scale.nodes())
@@ -195,7 +196,7 @@ public final class BenchCommand implements Callable<Integer> {
             return Bench.run(options(), progress);
         }
         EtcdOptions keys = new EtcdOptions(new EtcdAccess().to(etcd).servers(), null, null, null, prefix);
-        EtcdStore.open(keys).close(); // fails early; while open, it would be sent every change
+        EtcdStore.open(keys).close(); // fail early; an open client would be sent every change
         try {
             return Bench.run(options(), progress);
         } finally {
@@ -209,13 +210,13 @@ public final class BenchCommand implements Callable<Integer> {
         int resources = brief ? RESOURCES_SHORT : RESOURCES;
         return String.format(
                         Locale.ROOT,
-                        "an API layer in a warm JVM answers after %.2f s%n%noperators%n",
+                        "API server startup in a warm JVM: %.2f s%n%noperators%n",
                         WarmStart.median(STARTS))
                 + againstServer(
                         1, (kubeconfig, server) -> OperatorBench.run(kubeconfig, resources, progress), progress);
     }
 
-    /** Measures against one API server, as its administrator. */
+    /** A measurement against one API server, with admin credentials. */
     private interface Measurement {
         String run(Path kubeconfig, ServerProcess server) throws Exception;
     }
@@ -253,7 +254,7 @@ public final class BenchCommand implements Callable<Integer> {
                     StoreBench.run(directory, TURN, brief ? TURNS_SHORT : TURNS, 1, 16), new PrintWriter(table));
             return table.toString();
         } catch (IOException e) {
-            throw new Problem("cannot measure the store in " + directory + ": " + e.getMessage());
+            throw new Problem("cannot benchmark the store in " + directory + ": " + e.getMessage());
         }
     }
 
@@ -281,7 +282,10 @@ public final class BenchCommand implements Callable<Integer> {
         return given == null ? normal : given;
     }
 
-    /** What the server needs to hold so many objects, where the heap that it would get on this machine is smaller. */
+    /**
+     * Returns the JVM flags that the server needs to hold this many objects, if its default heap on this machine is too
+     * small.
+     */
     private static List<String> roomFor(int objects) {
         long needed = objects * ROOM_PER_OBJECT;
         return needed <= Runtime.getRuntime().maxMemory() ? List.of() : List.of("-Xmx" + (needed >> 20) + "m");

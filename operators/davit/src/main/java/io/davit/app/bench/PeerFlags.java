@@ -18,30 +18,30 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** The API server that {@code davit bench} measures beside Davit. */
+/** The options for the API server that {@code davit bench} compares with Davit. */
 final class PeerFlags {
 
     @Option(
             names = "--peer",
             paramLabel = "URL|KUBECONFIG",
-            description = "Puts the same load on this API server too, and removes it again."
-                    + " The certificate of a server that is named by its URL is not checked.")
+            description =
+                    "Runs the same load against this API server and cleans up afterwards. If given by URL, its certificate is not verified.")
     private @Nullable String peer;
 
     @Option(names = "--token", paramLabel = "TOKEN", description = "The bearer token for the peer.")
     private String token = "";
 
-    @Option(names = "--client-certificate", paramLabel = "FILE", description = "The certificate to show to the peer.")
+    @Option(names = "--client-certificate", paramLabel = "FILE", description = "The client certificate for the peer.")
     private @Nullable Path certificate;
 
-    @Option(names = "--client-key", paramLabel = "FILE", description = "The key of that certificate.")
+    @Option(names = "--client-key", paramLabel = "FILE", description = "The private key for --client-certificate.")
     private @Nullable Path key;
 
     @Option(
             names = "--peer-process",
             paramLabel = "PID",
             split = ",",
-            description = "The peer's processes on this machine, for its CPU time and memory.")
+            description = "The peer's local process IDs, for measuring its CPU time and memory.")
     private List<Long> processes = List.of();
 
     @Spec(Spec.Target.MIXEE)
@@ -70,7 +70,7 @@ final class PeerFlags {
             return URI.create(text);
         } catch (IllegalArgumentException e) {
             throw new ParameterException(
-                    spec.commandLine(), "--peer: " + text + " is no URL such as https://127.0.0.1:6443", e);
+                    spec.commandLine(), "--peer: " + text + " is not a URL such as https://127.0.0.1:6443", e);
         }
     }
 
@@ -80,7 +80,7 @@ final class PeerFlags {
         }
         if (certificate == null || key == null) {
             throw new ParameterException(
-                    spec.commandLine(), "--client-certificate and --client-key go together: give both, or none");
+                    spec.commandLine(), "--client-certificate and --client-key must be specified together");
         }
         try {
             return Credential.fromPem(Files.readAllBytes(certificate), Files.readAllBytes(key));

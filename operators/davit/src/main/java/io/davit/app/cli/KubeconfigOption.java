@@ -7,7 +7,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** {@code --kubeconfig}, for every command that asks a server. */
+/** The {@code --kubeconfig} option, shared by all commands that call a server. */
 public final class KubeconfigOption {
 
     private static final Path OF_UP = Path.of(".davit", "kubeconfig");
@@ -15,7 +15,7 @@ public final class KubeconfigOption {
     @Option(
             names = "--kubeconfig",
             paramLabel = "FILE",
-            description = "How to reach the server (default: $KUBECONFIG, else .davit/kubeconfig).")
+            description = "The kubeconfig file (default: $KUBECONFIG, else .davit/kubeconfig).")
     private @Nullable Path file;
 
     public boolean isGiven() {
@@ -30,7 +30,7 @@ public final class KubeconfigOption {
         return Access.readAsKubectl(file(environment));
     }
 
-    /** The file that was named, else the one that kubectl would use, else that of {@code davit up}. */
+    /** Returns the specified file, else the one that kubectl would use, else the one written by {@code davit up}. */
     public Path file(Map<String, String> environment) {
         if (file != null) {
             return file;

@@ -10,18 +10,18 @@ import ch.qos.logback.core.spi.ContextAwareBase;
 import org.slf4j.Logger;
 
 /**
- * Log lines go to stderr: warnings in one line each, and with {@code -v} everything with its stack traces.
+ * Configures logging to stderr: one-line warnings by default, and everything including stack traces with {@code -v}.
  *
- * <p>Logback finds this class as a service. Set up in code rather than XML, for the quarter of a second that it saves.
+ * <p>Logback loads this class as a service. Configuring in code instead of XML saves a quarter of a second at startup.
  */
 public final class Logging extends ContextAwareBase implements Configurator {
 
     private static final String VERBOSITY = "davit.verbosity";
 
-    /** Says how much to log; to be called before anything logs. */
+    /** Sets the log level from the number of {@code -v} flags. Must be called before anything logs. */
     public static void verbosity(int flags) {
         System.setProperty(VERBOSITY, String.valueOf(flags));
-        // Spring Boot would set Logback up again, with a banner on stdout.
+        // Otherwise Spring Boot reconfigures Logback and prints a banner to stdout.
         System.setProperty("org.springframework.boot.logging.LoggingSystem", "none");
     }
 
@@ -47,9 +47,9 @@ public final class Logging extends ContextAwareBase implements Configurator {
         root.addAppender(stderr);
         root.setLevel(Integer.getInteger(VERBOSITY, 0) > 1 ? Level.INFO : Level.WARN);
         if (!verbose()) {
-            // A failed start reaches the user as one line of ours, not as Spring Boot's page.
+            // Startup failures are reported in one line, not as Spring Boot's failure analysis.
             loggers.getLogger("org.springframework.boot").setLevel(Level.OFF);
-            // Who calls a webhook tells of its failure, in one line.
+            // The webhook's caller already reports the failure in one line.
             loggers.getLogger("reactor.netty.http.client.HttpClientConnect").setLevel(Level.OFF);
         }
         loggers.getLogger("io.davit").setLevel(ownLevel(Integer.getInteger(VERBOSITY, 0)));

@@ -4,16 +4,16 @@ import io.davit.app.client.Access;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** {@code --namespace}, for commands that ask about something in one. */
+/** The {@code --namespace} option, shared by commands on namespaced objects. */
 public final class NamespaceOption {
 
     @Option(
             names = {"-n", "--namespace"},
             paramLabel = "NAMESPACE",
-            description = "Where it is (default: the kubeconfig's namespace, or default).")
+            description = "The namespace (default: the kubeconfig's namespace, or default).")
     private @Nullable String name;
 
-    /** The one that was named, else the kubeconfig's. */
+    /** Returns the specified namespace, else the kubeconfig's. */
     public String or(Access access) {
         return name == null ? access.namespace() : name;
     }

@@ -13,7 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
 
-/** The client that operators have, for commands that ask what an operator would do. */
+/** A fabric8 client like the one that operators use, for commands that run operator logic. */
 public final class OperatorClient implements AutoCloseable {
 
     private static final Duration PATIENCE = Duration.ofSeconds(30);

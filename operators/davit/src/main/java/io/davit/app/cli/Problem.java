@@ -17,7 +17,7 @@ import io.davit.storage.StoreException;
 import java.net.BindException;
 import java.util.Locale;
 
-/** What went wrong, told to somebody who did not write Davit. */
+/** A command failure whose message is written for the end user. */
 public class Problem extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
@@ -30,7 +30,10 @@ public class Problem extends RuntimeException {
         super(message, cause);
     }
 
-    /** The first cause that explains itself; failing that, the innermost one by name. */
+    /**
+     * Returns the message of the first cause that is meant for users, or else the innermost cause's class name and
+     * message.
+     */
     public static String describe(Throwable thrown) {
         Throwable innermost = thrown;
         for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
@@ -40,8 +43,8 @@ public class Problem extends RuntimeException {
             innermost = cause;
         }
         String name = innermost.getClass().getSimpleName();
-        return "could not go on: " + name + (innermost.getMessage() == null ? "" : ": " + innermost.getMessage())
-                + " (-v shows where)";
+        return "unexpected error: " + name + (innermost.getMessage() == null ? "" : ": " + innermost.getMessage())
+                + " (use -v for the stack trace)";
     }
 
     public static boolean explainsItself(Throwable thrown) {
@@ -62,7 +65,7 @@ public class Problem extends RuntimeException {
                 || thrown instanceof UnreadableManifestException;
     }
 
-    /** Whether an address to listen on is another machine's. */
+    /** Returns whether binding failed because the address does not belong to this machine. */
     public static boolean isNoAddressOfOurs(Throwable thrown) {
         for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
             String message = String.valueOf(cause.getMessage()).toLowerCase(Locale.ROOT);
@@ -73,7 +76,7 @@ public class Problem extends RuntimeException {
         return false;
     }
 
-    /** Whether somebody else listens on the port already. */
+    /** Returns whether binding failed because the port is in use. */
     public static boolean isPortInUse(Throwable thrown) {
         for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
             boolean said = cause.getMessage() != null && cause.getMessage().contains("Address already in use");

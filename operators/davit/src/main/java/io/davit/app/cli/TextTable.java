@@ -3,14 +3,16 @@ package io.davit.app.cli;
 import java.util.List;
 import java.util.Locale;
 
-/** Tables for people, laid out like kubectl's. */
+/** Formats text tables like kubectl's. */
 public final class TextTable {
 
     private static final String GAP = "   ";
 
     private TextTable() {}
 
-    /** @param rows the head first */
+    /**
+     * @param rows the rows, starting with the header
+     */
     public static String aligned(List<List<String>> rows) {
         int[] widths = new int[rows.getFirst().size()];
         rows.forEach(row -> {
@@ -31,7 +33,7 @@ public final class TextTable {
         return table.toString();
     }
 
-    /** In the largest unit that leaves a number of one or more: {@code 12.3 MiB}. */
+    /** Formats a size in the largest unit that keeps the number at least 1, such as {@code 12.3 MiB}. */
     public static String size(long bytes) {
         double size = bytes;
         for (String unit : List.of("B", "KiB", "MiB", "GiB")) {

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 
-/** Times in flags, as Kubernetes' programs take them: {@code 90s}, {@code 1h30m}. */
+/** Parses duration flags in the format of Kubernetes components, such as {@code 90s} or {@code 1h30m}. */
 public final class TimeFlag {
 
     private static final Duration SHORTEST = Duration.ofNanos(1);
@@ -16,17 +16,21 @@ public final class TimeFlag {
 
     private TimeFlag() {}
 
-    /** @throws Problem when the text is none, or a negative one */
+    /**
+     * @throws Problem if the value is not a duration, or is negative
+     */
     public static Duration read(String flag, String text) {
         return atLeast(Duration.ZERO, flag, text);
     }
 
-    /** @throws Problem when the text is none, or not above zero */
+    /**
+     * @throws Problem if the value is not a positive duration
+     */
     public static Duration positive(String flag, String text) {
         return atLeast(SHORTEST, flag, text);
     }
 
-    /** As kube-apiserver is given times, such as {@code 1h0m0s}, or in days. */
+    /** Parses a duration in kube-apiserver's format, such as {@code 1h0m0s}, or in days. */
     public static Duration withDays(CommandSpec spec, String option, String text, Duration least) {
         try {
             Duration time = Durations.parse(text);
@@ -34,12 +38,12 @@ public final class TimeFlag {
                 return time;
             }
         } catch (UnreadableException e) {
-            // days are ours alone
+            // days are a Davit extension
         }
         Matcher days = DAYS.matcher(text);
         if (!days.matches()) {
             throw new ParameterException(
-                    spec.commandLine(), option + " must be a time such as 30m, 12h or 7d, not " + text);
+                    spec.commandLine(), option + " must be a duration such as 30m, 12h or 7d, not " + text);
         }
         return Duration.ofDays(Long.parseLong(days.group(1)));
     }
@@ -51,8 +55,8 @@ public final class TimeFlag {
                 return time;
             }
         } catch (UnreadableException e) {
-            // told below
+            // reported below
         }
-        throw new Problem(flag + " must be a time such as 30s or 5m, not " + text);
+        throw new Problem(flag + " must be a duration such as 30s or 5m, not " + text);
     }
 }

@@ -7,7 +7,7 @@ import io.davit.apiserver.negotiation.Writing;
 import java.nio.charset.StandardCharsets;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Objects as {@code kubectl get -o yaml} prints them. */
+/** Formats objects like {@code kubectl get -o yaml}. */
 public final class Yaml {
 
     private Yaml() {}

@@ -29,15 +29,17 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 
 /**
- * How to reach a server and who to be there, as the current context of a kubeconfig says.
+ * The server address and credentials from a kubeconfig's current context.
  *
- * <p>Certificates and tokens are read, embedded or from files; programs that hand out credentials are run only by {@link #readAsKubectl} and {@link #renewing}.
+ * <p>Certificates and tokens may be embedded or in files. Exec credential plugins are run only by {@link
+ * #readAsKubectl} and {@link #renewing}.
  *
- * @param authorities whom to trust; none for those that the JDK trusts
- * @param insecure whether any certificate is trusted
- * @param token empty without one
- * @param namespace the context's, or {@code default}
- * @see <a href="https://kubernetes.io/docs/concepts/configuration/organize-cluster-access-kubeconfig/">kubeconfig files</a>
+ * @param authorities the trusted CA certificates; empty for the JDK's trust store
+ * @param insecure whether to skip server certificate verification
+ * @param token the bearer token, or empty
+ * @param namespace the context's namespace, or {@code default}
+ * @see <a href="https://kubernetes.io/docs/concepts/configuration/organize-cluster-access-kubeconfig/">kubeconfig
+ *     files</a>
  */
 public record Access(
         URI server,
@@ -59,17 +61,22 @@ public record Access(
         return insecure ? ClientTls.trustingAnybody(credential) : ClientTls.trusting(authorities, credential);
     }
 
-    /** @throws ClientException when the file is missing or its current context is not whole */
+    /**
+     * @throws ClientException if the file is missing or its current context is incomplete
+     */
     public static Access read(Path kubeconfig) {
         return new Reading(kubeconfig, parse(kubeconfig)).access(false).access();
     }
 
-    /** The same for a command that a user has typed: the kubeconfig's credential plugin is run, once. */
+    /** Like {@link #read}, but also runs the kubeconfig's credential plugin once. For interactive commands. */
     public static Access readAsKubectl(Path kubeconfig) {
         return new Reading(kubeconfig, parse(kubeconfig)).access(true).access();
     }
 
-    /** For a command that runs for long: the supplier reads the file at first, and again when the credentials of its plugin expire. */
+    /**
+     * Returns a supplier for long-running commands. It reads the file on first use, and again whenever the plugin's
+     * credentials expire.
+     */
     public static Supplier<Access> renewing(Path kubeconfig, Clock clock) {
         return new Supplier<>() {
             private @Nullable Expiring known;
@@ -85,18 +92,19 @@ public record Access(
     }
 
     /**
-     * As the service account of the pod that this runs in. Its token is replaced now and then: ask again for each use.
+     * Returns the in-cluster configuration for the pod's service account. The token is rotated, so call this for each
+     * use.
      *
-     * @throws ClientException outside of a pod that has a token
+     * @throws ClientException if not running in a pod with a token
      */
     public static Access ofPod() {
         String host = System.getenv("KUBERNETES_SERVICE_HOST");
         if (host == null) {
-            throw new ClientException("this is no pod: the variable KUBERNETES_SERVICE_HOST is not set");
+            throw new ClientException("not running in a pod: KUBERNETES_SERVICE_HOST is not set");
         }
         String port = System.getenv().getOrDefault("KUBERNETES_SERVICE_PORT", "443");
         Path account = Path.of("/var/run/secrets/kubernetes.io/serviceaccount");
-        Function<String, String> file = name -> SavedText.read("the service account's file", account.resolve(name))
+        Function<String, String> file = name -> SavedText.read("the service account file", account.resolve(name))
                 .strip();
         try {
             return new Access(
@@ -107,14 +115,15 @@ public record Access(
                     file.apply("token"),
                     file.apply("namespace"));
         } catch (GeneralSecurityException | UnusableFileException e) {
-            throw new ClientException("cannot sign in as the pod: " + e.getMessage(), e);
+            throw new ClientException("cannot load the pod's service account credentials: " + e.getMessage(), e);
         }
     }
 
     /**
-     * All users of a kubeconfig, by their names. The one of the current context is {@code *}, too, unless another one is called so.
+     * Returns all users in a kubeconfig by name. The current context's user is also mapped to {@code *}, unless another
+     * user has that name.
      *
-     * @throws ClientException when the file is missing, or what it says of one of them cannot be used
+     * @throws ClientException if the file is missing or a user entry is invalid
      */
     public static Map<String, WebhookUsers.User> users(Path kubeconfig) {
         return new Reading(kubeconfig, parse(kubeconfig)).users();
@@ -126,11 +135,11 @@ public record Access(
             return YamlBody.read(text.getBytes(StandardCharsets.UTF_8)).root();
         } catch (UnusableFileException e) {
             String remedy = e.getCause() instanceof NoSuchFileException
-                    ? ": ./davit up writes one, name it with --kubeconfig"
+                    ? ": create one with ./davit up, or specify one with --kubeconfig"
                     : "";
             throw new ClientException(e.getMessage() + remedy, e);
         } catch (YamlBody.Unreadable e) {
-            throw new ClientException("the kubeconfig " + file + " is no YAML: " + e.message(), e);
+            throw new ClientException("the kubeconfig " + file + " is not valid YAML: " + e.message(), e);
         }
     }
 
@@ -164,7 +173,8 @@ public record Access(
 
         private void requireNoProgram(JsonNode user) {
             if (user.has("exec") || user.has("auth-provider")) {
-                throw problem("gets its credentials from a program: use one with a certificate or a token");
+                throw problem(
+                        "uses an exec credential plugin, which is not supported here: use a client certificate or a token");
             }
         }
 
@@ -204,7 +214,7 @@ public record Access(
             if (name.isEmpty()) {
                 return MissingNode.getInstance();
             }
-            throw problem("has no entry \"" + name + "\" among its " + list);
+            throw problem("has no entry \"" + name + "\" in " + list);
         }
 
         private URI server(JsonNode cluster) {
@@ -215,9 +225,9 @@ public record Access(
                     return uri;
                 }
             } catch (IllegalArgumentException e) {
-                throw new ClientException("the kubeconfig " + file + " names a server that is no URL: " + server, e);
+                throw new ClientException("the kubeconfig " + file + " has an invalid server URL: " + server, e);
             }
-            throw problem(server.isEmpty() ? "names no server" : "names a server that is no URL: " + server);
+            throw problem(server.isEmpty() ? "has no server URL" : "has an invalid server URL: " + server);
         }
 
         private List<X509Certificate> authorities(JsonNode cluster) {
@@ -226,8 +236,7 @@ public record Access(
                 return pem.isEmpty() ? List.of() : Pem.certificates(pem.get());
             } catch (GeneralSecurityException e) {
                 throw new ClientException(
-                        "the certificate authority of the kubeconfig " + file + " cannot be used: " + e.getMessage(),
-                        e);
+                        "the CA certificate in the kubeconfig " + file + " cannot be used: " + e.getMessage(), e);
             }
         }
 
@@ -241,7 +250,7 @@ public record Access(
                 return Credential.fromPem(certificate.get(), key.get());
             } catch (GeneralSecurityException e) {
                 throw new ClientException(
-                        "the client certificate of the kubeconfig " + file + " cannot be used: " + e.getMessage(), e);
+                        "the client certificate in the kubeconfig " + file + " cannot be used: " + e.getMessage(), e);
             }
         }
 
@@ -251,7 +260,9 @@ public record Access(
             return given.isEmpty() && !tokenFile.isEmpty() ? text(tokenFile).strip() : given;
         }
 
-        /** What is embedded under {@code name-data}, or in the file that {@code name} names. */
+        /**
+         * Returns the bytes embedded in the field {@code name-data}, or read from the file in the field {@code name}.
+         */
         private Optional<byte[]> content(JsonNode of, String name) {
             String embedded = of.path(name + "-data").asString("");
             String path = of.path(name).asString("");
@@ -262,17 +273,18 @@ public record Access(
                                 ? Optional.empty()
                                 : Optional.of(text(path).getBytes(StandardCharsets.UTF_8));
             } catch (IllegalArgumentException e) {
-                throw new ClientException("the kubeconfig " + file + " has " + name + "-data that is no base64", e);
+                throw new ClientException(
+                        "the kubeconfig " + file + " has " + name + "-data that is not valid base64", e);
             }
         }
 
-        /** The content of a file named relative to the kubeconfig. */
+        /** Reads a file whose path is relative to the kubeconfig. */
         private String text(String path) {
             Path named = file.toAbsolutePath().resolveSibling(path);
             try {
                 return SavedText.read("the file", named);
             } catch (UnusableFileException e) {
-                throw new ClientException(e.getMessage() + "; the kubeconfig " + file + " names it", e);
+                throw new ClientException(e.getMessage() + " (referenced by the kubeconfig " + file + ")", e);
             }
         }
 

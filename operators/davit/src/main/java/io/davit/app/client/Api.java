@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Talks to an API server by plain HTTP. */
+/** A minimal untyped HTTP client for the Kubernetes API. */
 public final class Api implements AutoCloseable {
 
     private static final int NOT_FOUND = 404;
@@ -31,23 +31,25 @@ public final class Api implements AutoCloseable {
         this(access, access.server().getScheme().equals("https") ? access.tls() : null);
     }
 
-    /** @param tls which servers are trusted, instead of those that the access tells; null for plain HTTP */
+    /**
+     * @param tls overrides the TLS settings of {@code access}; null for plain HTTP
+     */
     public Api(Access access, @Nullable SSLContext tls) {
         this.access = access;
         HttpClient.Builder builder = HttpClient.newBuilder().connectTimeout(PATIENCE);
         this.client = (tls == null ? builder : builder.sslContext(tls)).build();
     }
 
-    /** What was answered: a JSON object, whatever the code. */
+    /** A response. The body is a JSON object for every status code. */
     public record Answer(int code, ObjectNode body) {
 
         public boolean ok() {
             return code == 200;
         }
 
-        /** A Status's message. */
+        /** Returns the message of a {@code Status} response. */
         public String message() {
-            return body.path("message").asString("the server answered with " + code);
+            return body.path("message").asString("the server returned HTTP " + code);
         }
     }
 
@@ -55,7 +57,9 @@ public final class Api implements AutoCloseable {
         return access.server();
     }
 
-    /** @throws ClientException when there is no answer to be had */
+    /**
+     * @throws ClientException if no response is received
+     */
     public Answer get(String path, String accept) {
         return answer(send(path, accept, BodyHandlers.ofByteArray()));
     }
@@ -64,7 +68,7 @@ public final class Api implements AutoCloseable {
         return get(path, "application/json");
     }
 
-    /** Makes the object as it is described, or brings it up to date, by server-side apply. */
+    /** Creates or updates the object with server-side apply. */
     public Answer apply(String path, ObjectNode object) {
         HttpRequest.Builder request = request(path + "?fieldManager=davit&force=true", "application/json")
                 .header("Content-Type", "application/apply-patch+yaml")
@@ -72,7 +76,7 @@ public final class Api implements AutoCloseable {
         return answer(send(request.build(), BodyHandlers.ofByteArray()));
     }
 
-    /** A POST without a body. */
+    /** Sends a POST request without a body. */
     public Answer post(String path) {
         HttpRequest.Builder request = request(path, "application/json").POST(HttpRequest.BodyPublishers.noBody());
         return answer(send(request.build(), BodyHandlers.ofByteArray()));
@@ -93,7 +97,7 @@ public final class Api implements AutoCloseable {
             }
         } catch (ApiException e) {
             if (response.statusCode() == NOT_FOUND) {
-                // as API servers answer for groups that they do not have
+                // API servers respond like this for API groups that they do not serve
                 return new Answer(
                         NOT_FOUND, Json.object().put("message", "the server could not find the requested resource"));
             }
@@ -101,13 +105,13 @@ public final class Api implements AutoCloseable {
         throw notAnApiServer(response.statusCode());
     }
 
-    /** A stream of JSON objects, read to its end, which {@code timeoutSeconds} in the query must bring. */
+    /** Reads a stream of JSON objects to its end. The query must set {@code timeoutSeconds} so that the stream ends. */
     public Iterable<JsonNode> stream(String path) {
         HttpResponse<java.util.stream.Stream<String>> response = send(path, "application/json", BodyHandlers.ofLines());
         return () -> response.body().map(Json::parse).iterator();
     }
 
-    /** What is at a path, as it comes; to be closed. */
+    /** Streams the response body. The caller must close the stream. */
     public InputStream download(String path) {
         HttpResponse<InputStream> response = send(path, "*/*", BodyHandlers.ofInputStream());
         if (response.statusCode() == 200) {
@@ -146,11 +150,12 @@ public final class Api implements AutoCloseable {
             return client.send(request, how);
         } catch (SSLException e) {
             throw new ClientException(
-                    "no secure connection to " + server() + ": is the kubeconfig that server's? (" + e.getMessage()
-                            + ")",
+                    "TLS handshake with " + server() + " failed: does the kubeconfig belong to this server? ("
+                            + e.getMessage() + ")",
                     e);
         } catch (HttpTimeoutException e) {
-            throw new ClientException("no answer from " + server() + " in " + PATIENCE.toSeconds() + " seconds", e);
+            throw new ClientException(
+                    "no response from " + server() + " within " + PATIENCE.toSeconds() + " seconds", e);
         } catch (ConnectException e) {
             throw new ClientException("cannot reach " + server() + ": is it running? (./davit up)", e);
         } catch (IOException e) {
@@ -163,6 +168,6 @@ public final class Api implements AutoCloseable {
 
     private ClientException notAnApiServer(int code) {
         return new ClientException(
-                server() + " does not speak the Kubernetes API: it answered " + code + " without JSON");
+                server() + " is not a Kubernetes API server: it returned HTTP " + code + " without a JSON body");
     }
 }

@@ -1,6 +1,6 @@
 package io.davit.app.client;
 
-/** A command cannot get its answer from the API server. The message says why and what would work. */
+/** Thrown when a command's request to the API server fails. The message gives the cause and a remedy. */
 public final class ClientException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

@@ -18,9 +18,11 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Runs the program that a kubeconfig names under {@code exec}. Its answer is a secret, and appears in no message.
+ * Runs a kubeconfig's {@code exec} credential plugin. Its output is secret and never appears in messages.
  *
- * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/authentication/#client-go-credential-plugins">Credential plugins</a>
+ * @see <a
+ *     href="https://kubernetes.io/docs/reference/access-authn-authz/authentication/#client-go-credential-plugins">Credential
+ *     plugins</a>
  */
 final class CredentialPlugin {
 
@@ -32,16 +34,16 @@ final class CredentialPlugin {
     private CredentialPlugin() {}
 
     /**
-     * What the program hands out.
+     * The credentials returned by the plugin.
      *
-     * @param user in the form of a kubeconfig's user
-     * @param expires {@link Instant#MAX} where it does not say
+     * @param user the credentials, in the format of a kubeconfig user entry
+     * @param expires the expiry time, or {@link Instant#MAX} if none was given
      */
     record Answer(JsonNode user, Instant expires) {}
 
     static Answer run(JsonNode exec, JsonNode cluster, Path kubeconfig) {
         String command = exec.path("command").asString("");
-        String plugin = "the credential plugin \"" + command + "\" of the kubeconfig " + kubeconfig;
+        String plugin = "the credential plugin \"" + command + "\" in the kubeconfig " + kubeconfig;
         if (exec.path("interactiveMode").asString("").equals("Always")) {
             throw new ClientException(plugin + " needs a terminal: use a kubeconfig with a certificate or a token");
         }
@@ -64,7 +66,7 @@ final class CredentialPlugin {
         } catch (CompletionException e) {
             throw e.getCause() instanceof ClientException failure
                     ? failure
-                    : new ClientException(plugin + " gave no answer in " + MINUTES + " minutes", e);
+                    : new ClientException(plugin + " timed out after " + MINUTES + " minutes", e);
         } finally {
             process.destroyForcibly();
         }
@@ -102,7 +104,7 @@ final class CredentialPlugin {
             }
             return answer;
         } catch (IOException e) {
-            throw new ClientException("cannot read the answer of " + plugin, e);
+            throw new ClientException("cannot read the output of " + plugin, e);
         }
     }
 
@@ -111,11 +113,11 @@ final class CredentialPlugin {
         try {
             status = Json.parse(answer).path("status");
         } catch (ApiException _) {
-            throw new ClientException(plugin + " did not answer with JSON");
+            throw new ClientException(plugin + " did not return JSON");
         }
         if (!status.hasNonNull("token")
                 && !(status.hasNonNull("clientCertificateData") && status.hasNonNull("clientKeyData"))) {
-            throw new ClientException(plugin + " answered with neither a token nor a certificate and its key");
+            throw new ClientException(plugin + " returned neither a token nor a client certificate and key");
         }
         JsonNode user = Json.object()
                 .put("token", status.path("token").asString(""))
@@ -125,7 +127,7 @@ final class CredentialPlugin {
         try {
             return new Answer(user, expires.isEmpty() ? Instant.MAX : Instant.parse(expires));
         } catch (DateTimeParseException e) {
-            throw new ClientException(plugin + " answered with an expirationTimestamp that is no time", e);
+            throw new ClientException(plugin + " returned an invalid expirationTimestamp", e);
         }
     }
 

@@ -1,4 +1,4 @@
-/** How commands reach an API server: the kubeconfig, and requests over HTTP. */
+/** The API client for commands: kubeconfig loading and HTTP requests. */
 @NullMarked
 package io.davit.app.client;
 

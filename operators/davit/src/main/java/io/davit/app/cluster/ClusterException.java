@@ -2,7 +2,7 @@ package io.davit.app.cluster;
 
 import io.davit.app.cli.Problem;
 
-/** What keeps a server out of its cluster, and what would help, in one line. */
+/** Thrown when a server cannot join or run in its cluster. The one-line message includes a remedy. */
 public final class ClusterException extends Problem {
 
     private static final long serialVersionUID = 1L;

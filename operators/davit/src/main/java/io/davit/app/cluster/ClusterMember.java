@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A member of a cluster while it runs: its etcd, which is started again when it ends by itself, and ends with it. */
+/** A running cluster member. Supervises the local etcd process: restarts it if it exits, and stops it on close. */
 public final class ClusterMember implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(ClusterMember.class);
@@ -27,11 +27,11 @@ public final class ClusterMember implements AutoCloseable {
     private static final Duration SHORTEST_PAUSE = Duration.ofSeconds(1);
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(30);
 
-    /** A certificate is valid for a year, and etcd reads it at each handshake. */
+    /** The renewal interval. Certificates are valid for a year, and etcd reloads them on each handshake. */
     private static final Duration RENEWAL = Duration.ofDays(30);
 
     private static final String REMOVED =
-            "this server was removed from its cluster: to join again, begin with an empty data directory";
+            "this server was removed from its cluster: to rejoin, start with an empty data directory";
 
     private final MemberSettings settings;
     private final MemberDirectory directory;
@@ -52,11 +52,12 @@ public final class ClusterMember implements AutoCloseable {
     }
 
     /**
-     * Starts the member that a data directory has, or makes one there. It returns when etcd serves, for which more than half of all members have to run.
+     * Starts the member in a data directory, initializing it if necessary. Returns once etcd is serving, which requires
+     * a quorum.
      *
-     * @param data nobody else may use it meanwhile
-     * @param tell is told what takes long
-     * @throws ClusterException when it can't start; the message says why
+     * @param data the data directory, which no other process may use meanwhile
+     * @param tell receives progress messages for slow steps
+     * @throws ClusterException if the member cannot start
      */
     public static ClusterMember start(MemberSettings settings, Path data, Consumer<String> tell) {
         MemberDirectory directory = new MemberDirectory(data);
@@ -81,22 +82,25 @@ public final class ClusterMember implements AutoCloseable {
         }
     }
 
-    /** Where this machine's server keeps its objects. */
+    /** Returns the etcd connection settings for the local API server. */
     public EtcdOptions etcd() {
         return directory.etcdHere();
     }
 
-    /** Whether its cluster is new, and gets the objects that a server has kept in the data directory. */
+    /**
+     * Returns whether this is a new cluster that still has to import the objects from the data directory's embedded
+     * store.
+     */
     public boolean bringsObjects() {
         return directory.brings();
     }
 
-    /** From now on the cluster has these objects. */
+    /** Records that the import has finished. */
     public void hasBroughtObjects() {
         directory.hasBrought();
     }
 
-    /** Is told when the member can't go on, though it runs. */
+    /** Registers a callback for when the running member fails permanently. */
     public void whenLost(Consumer<StoreException> then) {
         var _ = lost.thenAccept(then);
     }
@@ -134,7 +138,7 @@ public final class ClusterMember implements AutoCloseable {
         }
     }
 
-    /** What a copy has left that was not finished. */
+    /** Deletes the data left by an unfinished import. */
     private static void forget(Path data) throws IOException {
         if (Files.exists(data)) {
             try (Stream<Path> files = Files.walk(data)) {
@@ -161,7 +165,7 @@ public final class ClusterMember implements AutoCloseable {
         }
     }
 
-    /** Whether it has no vote yet. */
+    /** Waits until etcd responds, and returns whether this member is still a learner. */
     private boolean awaitAnswer(Membership here) {
         boolean told = false;
         while (true) {
@@ -170,7 +174,7 @@ public final class ClusterMember implements AutoCloseable {
                 return here.isLearner();
             } catch (UnavailableException e) {
                 if (!told) {
-                    tell.accept("Waiting for etcd: more than half of the cluster's servers have to run");
+                    tell.accept("Waiting for etcd quorum: more than half of the cluster's servers must be running");
                     told = true;
                 }
             }
@@ -181,7 +185,7 @@ public final class ClusterMember implements AutoCloseable {
         if (!process.isAlive()) {
             EtcdLog log = process.log();
             throw new ClusterException(
-                    log.saysRemoved() ? REMOVED : "etcd has ended: " + log.reason() + " (see " + log.file() + ")");
+                    log.saysRemoved() ? REMOVED : "etcd exited: " + log.reason() + " (see " + log.file() + ")");
         }
     }
 
@@ -202,7 +206,7 @@ public final class ClusterMember implements AutoCloseable {
                 pause = lasted ? SHORTEST_PAUSE : pause.multipliedBy(2);
                 pause = pause.compareTo(LONGEST_PAUSE) > 0 ? LONGEST_PAUSE : pause;
                 LOG.warn(
-                        "etcd has ended and is started again in {} s: {}",
+                        "etcd exited; restarting it in {} s: {}",
                         pause.toSeconds(),
                         process.log().reason());
                 Thread.sleep(pause);
@@ -233,7 +237,7 @@ public final class ClusterMember implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (PkiException e) {
-            LOG.warn("the certificates of etcd are not renewed, and the next start does it: {}", e.getMessage());
+            LOG.warn("cannot renew the etcd certificates; will retry at the next start: {}", e.getMessage());
         }
     }
 

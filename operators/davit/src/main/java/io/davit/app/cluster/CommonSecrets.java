@@ -26,18 +26,20 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What all servers of a cluster have in common, on its way to the next one: in the Secret of a bootstrap token, sealed with a key that the cluster does not have.
+ * The credentials that all servers of a cluster share. They reach a joining server through a bootstrap token's Secret,
+ * encrypted with a key that the cluster does not store.
  *
- * @param files of the keyring
- * @param members URLs of etcd
- * @see <a href="https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/high-availability/">kubeadm, which copies certificates in the same way</a>
+ * @param files the keyring's files
+ * @param members the etcd client URLs
+ * @see <a href="https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/high-availability/">kubeadm,
+ *     which copies certificates in the same way</a>
  */
 record CommonSecrets(Map<String, String> files, List<URI> members) {
 
-    /** As long as kubeadm keeps what it uploads. */
+    /** The same lifetime as kubeadm's uploaded certificates. */
     private static final Duration VALID = Duration.ofHours(2);
 
-    /** There is one invitation at a time: a new one takes the place of the last. */
+    /** The token ID is fixed, so each new token replaces the previous one. */
     private static final String ID = "davit0";
 
     private static final String NAME = "bootstrap-token-" + ID;
@@ -48,9 +50,9 @@ record CommonSecrets(Map<String, String> files, List<URI> members) {
     private static final String LETTERS = "abcdefghijklmnopqrstuvwxyz0123456789";
 
     /**
-     * Lets another machine read them for a while.
+     * Uploads the credentials so that another machine can download them for a limited time.
      *
-     * @param administrator reaches a server of the cluster, also from there
+     * @param administrator admin access to a server, at an address that the other machine can also reach
      */
     static Invitation offer(CommonSecrets secrets, Access administrator, Clock clock) {
         String token = new SecureRandom()
@@ -75,7 +77,7 @@ record CommonSecrets(Map<String, String> files, List<URI> members) {
     private static void apply(Api api, String path, ObjectNode object) {
         Api.Answer answer = api.apply(path, object);
         if (answer.code() >= 300) {
-            throw new ClusterException("no other server can join now: " + answer.message());
+            throw new ClusterException("cannot create a join token: " + answer.message());
         }
     }
 
@@ -92,7 +94,7 @@ record CommonSecrets(Map<String, String> files, List<URI> members) {
                         "usage-bootstrap-authentication",
                         "true",
                         "description",
-                        "lets another server join: davit up --join",
+                        "join token for servers: davit up --join",
                         SEALED,
                         sealed)
                 .forEach((name, text) ->
@@ -130,7 +132,7 @@ record CommonSecrets(Map<String, String> files, List<URI> members) {
         return object;
     }
 
-    /** Reads them at the server that invites. */
+    /** Downloads and decrypts the credentials from the server to join. */
     static CommonSecrets accept(Invitation invitation) {
         Access access = new Access(invitation.server(), List.of(), false, null, invitation.token(), "kube-system");
         try (Api api = new Api(access, ClientTls.trustingAuthority(invitation.authority()))) {
@@ -138,8 +140,8 @@ record CommonSecrets(Map<String, String> files, List<URI> members) {
             if (!answer.ok()) {
                 throw new ClusterException(invitation.server()
                         + (answer.code() == 401
-                                ? " no longer takes this --token: ./davit member add prints a new line there"
-                                : " does not let this machine join: " + answer.message()));
+                                ? " rejected --token: run ./davit member add on that server to get a new join command"
+                                : " rejected the join request: " + answer.message()));
             }
             byte[] sealed = Base64.getDecoder()
                     .decode(answer.body().path("data").path(SEALED).asString(""));
@@ -147,14 +149,14 @@ record CommonSecrets(Map<String, String> files, List<URI> members) {
         } catch (ClientException e) {
             if (e.getCause() instanceof SSLException) {
                 throw new ClusterException(
-                        invitation.server() + " is not of the cluster that --discovery-token-ca-cert-hash means, or"
-                                + " somebody is in between: nothing was sent there",
+                        invitation.server()
+                                + " does not match --discovery-token-ca-cert-hash (wrong cluster, or an intercepted connection); no credentials were sent",
                         e);
             }
             throw e;
         } catch (GeneralSecurityException | ApiException | IllegalArgumentException e) {
             throw new ClusterException(
-                    "the certificate key is of another line than --token: copy the whole line that was printed last",
+                    "the certificate key does not belong to this --token: copy the most recent join command in full",
                     e);
         }
     }
@@ -177,7 +179,7 @@ record CommonSecrets(Map<String, String> files, List<URI> members) {
         return new CommonSecrets(files, members);
     }
 
-    /** Never shows them. */
+    /** Omits the credentials. */
     @Override
     public String toString() {
         return "CommonSecrets[" + members + "]";

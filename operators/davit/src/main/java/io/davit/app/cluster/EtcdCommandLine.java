@@ -6,10 +6,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** The flags that a member's etcd is started with. Each connection to it is encrypted, and needs a certificate of its authority. */
+/**
+ * Builds the command line for a member's etcd. All connections use TLS and require a client certificate from the etcd
+ * CA.
+ */
 final class EtcdCommandLine {
 
-    /** Above this, etcd itself warns of slow starts. */
+    /** The backend quota. Above this size, etcd warns of slow startup. */
     private static final long QUOTA = 8L << 30;
 
     private final Path program;
@@ -24,7 +27,7 @@ final class EtcdCommandLine {
         this.directory = directory;
     }
 
-    /** The flag that no other etcd has. */
+    /** Returns the data directory flag, which uniquely identifies this etcd process. */
     String data() {
         return "--data-dir=" + dataDirectory();
     }
@@ -33,7 +36,7 @@ final class EtcdCommandLine {
         return directory.home().resolve("data").toAbsolutePath().normalize();
     }
 
-    /** With the data that it has. */
+    /** Returns the command that restarts etcd with its existing data. */
     List<String> again() {
         List<String> line = new ArrayList<>(List.of(
                 program.toString(),
@@ -50,19 +53,21 @@ final class EtcdCommandLine {
         return line;
     }
 
-    /** With the data that it has, and without the other members that it knew. */
+    /** Returns the command that keeps the existing data but drops all other members. */
     List<String> alone() {
         List<String> line = again();
         line.add("--force-new-cluster");
         return line;
     }
 
-    /** The first member of a new cluster. */
+    /** Returns the command for the first member of a new cluster. */
     List<String> first(String cluster) {
         return with("new", member.name() + "=" + member.peer(), "--initial-cluster-token=" + cluster);
     }
 
-    /** @param members of the cluster that it joins, with their peer URLs */
+    /**
+     * @param members the existing cluster's members with their peer URLs
+     */
     List<String> joining(String members) {
         return with("existing", members);
     }
@@ -75,7 +80,7 @@ final class EtcdCommandLine {
         return line;
     }
 
-    /** This machine's server always comes by the loopback address. */
+    /** Returns the client URLs to listen on. The local API server always connects over loopback. */
     private String clients() {
         int port = member.client().getPort();
         URI all = MemberSettings.url(bind, port);

@@ -12,7 +12,7 @@ import java.util.List;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 
-/** What etcd has written since it was last started. */
+/** The log output of etcd since its last start. */
 final class EtcdLog {
 
     private static final long LONGEST = 8L << 20;
@@ -26,7 +26,7 @@ final class EtcdLog {
         this.start = start;
     }
 
-    /** Goes on with a file, or begins a new one when it has become long: the old one stays beside it. */
+    /** Appends to the log file, or rotates it first if it is large. The previous file is kept. */
     static EtcdLog after(Path file) throws IOException {
         long size = Files.exists(file) ? Files.size(file) : 0;
         if (size > LONGEST) {
@@ -40,12 +40,12 @@ final class EtcdLog {
         return file;
     }
 
-    /** Whether the others have removed this member, for good. */
+    /** Returns whether the log shows that this member was permanently removed from the cluster. */
     boolean saysRemoved() {
         return lines().stream().anyMatch(line -> line.contains("permanently removed"));
     }
 
-    /** Why it has ended, as far as it says so. */
+    /** Returns the reason why etcd exited, as far as the log shows it. */
     String reason() {
         List<String> lines = lines();
         for (String line : lines.reversed()) {
@@ -55,7 +55,7 @@ final class EtcdLog {
                 return entry.path("msg").asString("") + ": " + error;
             }
         }
-        return lines.isEmpty() ? "it says nothing" : lines.getFirst();
+        return lines.isEmpty() ? "its log is empty" : lines.getFirst();
     }
 
     private static JsonNode entry(String line) {

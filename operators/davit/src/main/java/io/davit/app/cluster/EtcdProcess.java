@@ -12,10 +12,10 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 
 /**
- * An etcd that ends with this process, however that ends.
+ * An etcd child process that exits with this JVM, even if the JVM is killed.
  *
- * <p>A shell between the two waits for the end of its input, which the operating system closes with this process. One that was left behind all the same, as when the shell
- * itself was killed, ends before another one starts on its data.
+ * <p>An intermediate shell waits for EOF on its stdin, which the operating system closes when the JVM exits. If etcd is
+ * still orphaned, for example because the shell was killed, it is stopped before another etcd starts on the same data.
  */
 final class EtcdProcess implements AutoCloseable {
 
@@ -47,9 +47,9 @@ final class EtcdProcess implements AutoCloseable {
     }
 
     /**
-     * @param command etcd with its flags, one of which is {@code data}
-     * @param data the flag that names the data, by which its processes are known
-     * @param home where its log goes, and its number
+     * @param command the etcd command line, which includes {@code data}
+     * @param data the data directory flag, which identifies the process
+     * @param home the directory for the log and the PID file
      */
     static EtcdProcess start(List<String> command, String data, Path home) throws IOException {
         endLeftover(data, home);
@@ -63,13 +63,13 @@ final class EtcdProcess implements AutoCloseable {
                 .start();
         String pid = shell.inputReader().readLine();
         if (pid == null) {
-            throw new IOException("no shell could be started: " + log.reason());
+            throw new IOException("cannot start a shell: " + log.reason());
         }
         Files.writeString(home.resolve(NUMBER), pid);
         return new EtcdProcess(shell, ProcessHandle.of(Long.parseLong(pid)), log);
     }
 
-    /** Ends one that still uses the data. */
+    /** Stops an orphaned etcd that is still using the data directory. */
     static void endLeftover(String data, Path home) throws IOException {
         Path number = home.resolve(NUMBER);
         if (!Files.exists(number)) {
@@ -103,7 +103,7 @@ final class EtcdProcess implements AutoCloseable {
         return shell.isAlive();
     }
 
-    /** Returns when it has ended. */
+    /** Waits until the process exits. */
     void await() throws InterruptedException {
         shell.waitFor();
     }
@@ -112,7 +112,7 @@ final class EtcdProcess implements AutoCloseable {
         return log;
     }
 
-    /** Lets it finish what it does. */
+    /** Shuts etcd down gracefully. */
     @Override
     public void close() {
         try {

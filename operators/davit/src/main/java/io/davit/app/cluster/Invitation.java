@@ -6,16 +6,19 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * With what another machine gets into a cluster, for two hours. The names of the flags are those of {@code kubeadm join}.
+ * The credentials that let another machine join a cluster, valid for two hours. The flag names match {@code kubeadm
+ * join}.
  *
- * @param server a server of the cluster
- * @param token by which it lets the other one read what all servers have in common
- * @param authority the hash of the cluster's authority, so that nobody in between is taken for the server
- * @param key by which that can be read: the cluster itself does not have it
+ * @param server the URL of a server in the cluster
+ * @param token the bootstrap token that grants access to the shared credentials
+ * @param authority the hash of the cluster's CA, which prevents man-in-the-middle attacks
+ * @param key the key that decrypts the shared credentials; the cluster does not store it
  */
 public record Invitation(URI server, String token, String authority, String key) {
 
-    /** The variable that has the key: other users of a machine can read a process's arguments, but not its environment. */
+    /**
+     * The environment variable for the key. Other local users can read a process's arguments, but not its environment.
+     */
     public static final String KEY_VARIABLE = "DAVIT_CERTIFICATE_KEY";
 
     private static final Pattern TOKEN = Pattern.compile("[a-z0-9]{6}\\.[a-z0-9]{16}");
@@ -23,10 +26,10 @@ public record Invitation(URI server, String token, String authority, String key)
     private static final Pattern KEY = Pattern.compile("[0-9a-f]{64}");
 
     /**
-     * As it was typed.
+     * Parses the values of the join flags.
      *
      * @param server a host and a port, such as {@code 10.0.0.1:6443}
-     * @throws ClusterException when a part of it is none; secrets are not repeated
+     * @throws ClusterException if a value is malformed; the message never contains secrets
      */
     public static Invitation of(String server, String token, String authority, String key) {
         require(TOKEN, token, "--token");
@@ -40,7 +43,7 @@ public record Invitation(URI server, String token, String authority, String key)
                 return new Invitation(uri, token, authority, key);
             }
         } catch (URISyntaxException e) {
-            // told below
+            // reported below
         }
         throw new ClusterException("--join must be a host and a port such as 10.0.0.1:6443, not " + server);
     }
@@ -49,23 +52,23 @@ public record Invitation(URI server, String token, String authority, String key)
         if (!form.matcher(text).matches()) {
             throw new ClusterException(
                     text.isEmpty()
-                            ? "--join needs " + flag + ": copy the whole line that the other server printed"
-                            : flag + " is not whole: copy the whole line that the other server printed");
+                            ? "--join needs " + flag + ": copy the full join command that the other server printed"
+                            : flag + " is malformed: copy the full join command that the other server printed");
         }
     }
 
-    /** Whether the server can be reached from its own machine only. */
+    /** Returns whether the server is only reachable from its own machine. */
     public boolean isLocal() {
         return Set.of("127.0.0.1", "[::1]", "localhost").contains(server.getHost());
     }
 
-    /** What to type for it in a shell; more flags can follow. */
+    /** Returns the join command for a shell. More flags may be appended. */
     public String command() {
         return KEY_VARIABLE + "=" + key + " ./davit up --join " + server.getRawAuthority() + " --token " + token
                 + " --discovery-token-ca-cert-hash " + authority;
     }
 
-    /** Never shows the secrets. */
+    /** Omits the secrets. */
     @Override
     public String toString() {
         return "Invitation[" + server + "]";

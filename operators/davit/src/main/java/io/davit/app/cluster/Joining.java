@@ -15,9 +15,10 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * How a new member gets into a cluster: it listens first, and has a vote when it knows all that the others know. So the others can go on meanwhile, whatever becomes of it.
+ * Adds a member to an etcd cluster as a learner, and promotes it once it has caught up. A failing learner therefore
+ * cannot affect the quorum.
  *
- * <p>Each step can be done again, as after a crash.
+ * <p>Every step is idempotent, so joining can resume after a crash.
  */
 final class Joining {
 
@@ -29,9 +30,9 @@ final class Joining {
     private final Predicate<Belonging> isRunning;
 
     /**
-     * @param cluster asks its members that have a vote
-     * @param peer where they will reach the new one
-     * @param isRunning whether a member answers
+     * @param cluster the membership API of the voting members
+     * @param peer the new member's peer URL
+     * @param isRunning tests whether a member is reachable
      */
     Joining(Membership cluster, URI peer, Predicate<Belonging> isRunning) {
         this.cluster = cluster;
@@ -39,36 +40,39 @@ final class Joining {
         this.isRunning = isRunning;
     }
 
-    /** Takes a lost member out. */
+    /** Removes a lost member. */
     void replace(String name) {
         List<Belonging> all = cluster.list();
         Belonging lost = all.stream()
                 .filter(each -> each.name().equals(name))
                 .findFirst()
-                .orElseThrow(() -> new ClusterException("--replace: the cluster has no member \"" + name + "\", but "
-                        + names(all) + "; if it was taken out already, leave out --replace"));
+                .orElseThrow(() -> new ClusterException("--replace: the cluster has no member \"" + name
+                        + "\" (members: " + names(all) + "); if it was already removed, omit --replace"));
         if (isRunning.test(lost)) {
-            throw new ClusterException("--replace: " + name + " is running: stop it first, or leave out --replace");
+            throw new ClusterException("--replace: " + name + " is running: stop it first, or omit --replace");
         }
         cluster.remove(lost.id());
     }
 
-    /** Why the new member can't have its address; empty when it can. */
+    /** Returns why the new member cannot use its peer address, if there is a conflict. */
     Optional<String> conflict() {
         return find().filter(Belonging::hasStarted).flatMap(before -> {
             if (isRunning.test(before)) {
-                return Optional.of("the address " + peer.getHost() + " is that of " + before.name()
-                        + ": name this machine's own with --advertise-address");
+                return Optional.of("the address " + peer.getHost() + " belongs to " + before.name()
+                        + ": specify this machine's address with --advertise-address");
             }
             return before.learner()
                     ? Optional.empty()
                     : Optional.of(peer.getRawAuthority() + " is the address of " + before.name()
-                            + ", which does not answer: start it, or give --replace " + before.name()
+                            + ", which is unreachable: start it, or pass --replace " + before.name()
                             + " if it is lost");
         });
     }
 
-    /** Lets the cluster know of the new member, unless it does. A learner that was at the same place has lost its data. */
+    /**
+     * Adds the new member as a learner, unless it was already added. An earlier learner at the same address is assumed
+     * to have lost its data.
+     */
     void add(Consumer<String> tell) {
         Optional<Belonging> before = find();
         if (before.isPresent()) {
@@ -80,11 +84,14 @@ final class Joining {
         await(
                 () -> cluster.addLearner(peer),
                 PATIENCE,
-                () -> tell.accept("Waiting until the cluster takes another member"),
+                () -> tell.accept("Waiting for the cluster to accept a new member"),
                 this::hindrance);
     }
 
-    /** etcd takes one learner at a time, and none while a member with a vote is away. */
+    /**
+     * Explains why the member cannot be added: etcd accepts one learner at a time, and none while a voting member is
+     * unreachable.
+     */
     String hindrance() {
         List<Belonging> all = cluster.list();
         String learners = all.stream()
@@ -92,20 +99,20 @@ final class Joining {
                 .map(each -> each.hasStarted() ? each.name() : Long.toHexString(each.id()))
                 .collect(Collectors.joining(" or "));
         if (!learners.isEmpty()) {
-            return "another server has begun to join, and not ended: start it again, or take it out with ./davit member"
-                    + " remove " + learners;
+            return "another server has not finished joining: restart it, or remove it with ./davit member" + " remove "
+                    + learners;
         }
         String away = all.stream()
                 .filter(each -> !isRunning.test(each))
                 .map(Belonging::name)
                 .collect(Collectors.joining(" and "));
         return away.isEmpty()
-                ? "the cluster takes no other member now: try again"
-                : "no server can join while a member does not answer: start " + away
-                        + ", or take out who is lost with ./davit member remove";
+                ? "the cluster cannot accept a new member right now: try again"
+                : "no server can join while a member is unreachable: start " + away
+                        + ", or remove lost members with ./davit member remove";
     }
 
-    /** Like the wished one, but distinct. */
+    /** Returns a unique member name based on the preferred one. */
     String name(String wished) {
         Set<String> taken = cluster.list().stream()
                 .filter(each -> !each.peer().equals(peer))
@@ -118,7 +125,7 @@ final class Joining {
         return name;
     }
 
-    /** All members, as etcd's flag {@code --initial-cluster} takes them. */
+    /** Returns all members in the format of etcd's {@code --initial-cluster} flag. */
     String initialCluster(String own) {
         return cluster.list().stream()
                 .map(each -> (each.peer().equals(peer) ? own : nameOf(each)) + "=" + each.peer())
@@ -129,11 +136,11 @@ final class Joining {
         return member.hasStarted() ? member.name() : "not-started-" + Long.toHexString(member.id());
     }
 
-    /** Gives the new member its vote as soon as it can have it. */
+    /** Promotes the learner to a voting member as soon as it has caught up. */
     void promote(Runnable requireRunning, Consumer<String> tell) {
         long id = find().orElseThrow(
                         () -> new ClusterException(
-                                "this server was taken out of its cluster before it had joined: delete its data directory, and join again"))
+                                "this server was removed from its cluster before it finished joining: delete its data directory and join again"))
                 .id();
         await(
                 () -> {
@@ -141,8 +148,8 @@ final class Joining {
                     return cluster.promote(id);
                 },
                 Duration.ofDays(1),
-                () -> tell.accept("Copying what the other servers know"),
-                () -> "it does not catch up with the others");
+                () -> tell.accept("Replicating data from the other servers"),
+                () -> "the new member is not catching up with the others");
     }
 
     private Optional<Belonging> find() {
@@ -170,7 +177,7 @@ final class Joining {
         }
     }
 
-    /** For some seconds after each change, etcd wants no other one. */
+    /** etcd rejects membership changes for a few seconds after the previous one. */
     private static boolean isDone(BooleanSupplier done) {
         try {
             return done.getAsBoolean();

@@ -18,13 +18,13 @@ import java.time.Clock;
 import java.util.List;
 
 /**
- * The data directory of a member of a cluster.
+ * The data directory of a cluster member.
  *
- * @param data as for {@code davit up}
+ * @param data the {@code --data} directory of {@code davit up}
  */
 public record MemberDirectory(Path data) {
 
-    /** Whether a server that starts there belongs to a cluster. */
+    /** Returns whether the directory belongs to a cluster member. */
     public static boolean isOne(Path data) {
         return MemberFile.isIn(new MemberDirectory(data).home());
     }
@@ -41,17 +41,17 @@ public record MemberDirectory(Path data) {
         return MemberFile.read(home());
     }
 
-    /** The IP address at which the other members reach the one here. */
+    /** Returns the IP address at which the other members reach this one. */
     public InetAddress address() {
         return InetAddress.ofLiteral(member().peer().getHost().replaceAll("[\\[\\]]", ""));
     }
 
-    /** Renews those that are there. */
+    /** Generates the etcd certificates, renewing any that exist. */
     void makeCertificates(HostNames hosts) {
         CertificateDirectory.open(certificates(), Clock.systemUTC()).makeForEtcd(hosts);
     }
 
-    /** Whether a server has kept objects there that belonged to no cluster. */
+    /** Returns whether the directory contains the embedded store of a standalone server. */
     boolean hasStore() {
         return Files.exists(store());
     }
@@ -60,7 +60,7 @@ public record MemberDirectory(Path data) {
         return data.resolve("store");
     }
 
-    /** Marks that these objects are not yet in the cluster. */
+    /** Records that the embedded store still has to be imported into the cluster. */
     void beginToBring() {
         try {
             Files.createDirectories(home());
@@ -74,12 +74,12 @@ public record MemberDirectory(Path data) {
         return home().resolve("copying");
     }
 
-    /** Whether it still has to bring the objects that a server has kept there. */
+    /** Returns whether the embedded store still has to be imported. */
     boolean brings() {
         return Files.exists(bringing());
     }
 
-    /** From now on the cluster has them. They stay where nobody reads them. */
+    /** Records that the import has finished. The embedded store is moved aside, not deleted. */
     void hasBrought() {
         Path kept = data.resolve("store-before-cluster");
         try {
@@ -90,7 +90,7 @@ public record MemberDirectory(Path data) {
         }
     }
 
-    /** How the servers of the cluster get into etcd. */
+    /** Returns the settings for connecting to the given etcd members. */
     EtcdOptions etcdAt(List<URI> members) {
         Path pki = certificates();
         return new EtcdOptions(
@@ -101,26 +101,27 @@ public record MemberDirectory(Path data) {
                 EtcdOptions.DEFAULT_PREFIX);
     }
 
-    /** The same for the server of this machine, which asks its own etcd alone. */
+    /** Returns the settings for the local API server, which only connects to its own etcd member. */
     EtcdOptions etcdHere() {
         URI client = member().client();
         boolean six = client.getHost().equals("[::1]");
         return etcdAt(List.of(MemberSettings.url(six ? "::1" : "127.0.0.1", client.getPort())));
     }
 
-    /** Who belongs to the cluster, as the member here knows it. It has to run. */
+    /** Returns the cluster membership as seen by the local member, which must be running. */
     public Membership membership() {
         if (!isOne(data)) {
-            throw new ClusterException(data + " is not the data directory of a cluster's member: ./davit up --cluster"
-                    + " makes one; name another with --data");
+            throw new ClusterException(
+                    data
+                            + " is not the data directory of a cluster member: create one with ./davit up --cluster, or specify another with --data");
         }
         return Membership.of(etcdHere());
     }
 
     /**
-     * Lets another machine join for a while. The server here has to run.
+     * Creates temporary join credentials for another machine. The local server must be running.
      *
-     * @param kubeconfig its administrator's
+     * @param kubeconfig the admin kubeconfig
      */
     public Invitation invite(Path kubeconfig) {
         try (Membership membership = membership()) {
@@ -136,7 +137,7 @@ public record MemberDirectory(Path data) {
         }
     }
 
-    /** Whether a member answers, itself. */
+    /** Returns whether the given member responds to a direct request. */
     public boolean answers(Belonging member) {
         if (member.clients().isEmpty()) {
             return false;

@@ -14,12 +14,12 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What makes a data directory that of a member: the cluster knows it by this.
+ * The file that marks a data directory as a cluster member's and stores the member's identity.
  *
- * @param name distinct in its cluster
- * @param peer where the other members reach its etcd
- * @param client where the other servers do
- * @param others where it found the cluster when it joined; empty for the member that began it
+ * @param name the member name, unique within the cluster
+ * @param peer the etcd peer URL
+ * @param client the etcd client URL
+ * @param others the members' URLs at the time of joining; empty for the first member
  */
 record MemberFile(String name, URI peer, URI client, List<URI> others) {
 
@@ -43,11 +43,11 @@ record MemberFile(String name, URI peer, URI client, List<URI> others) {
         } catch (IOException e) {
             throw new ClusterException("cannot read " + file + ": " + e.getMessage(), e);
         } catch (ApiException | IllegalArgumentException e) {
-            throw new ClusterException(file + " is damaged: restore it from a copy of the data directory", e);
+            throw new ClusterException(file + " is corrupt: restore it from a backup of the data directory", e);
         }
     }
 
-    /** Whole or not at all. */
+    /** Writes the file atomically. */
     void write(Path home) {
         ObjectNode content =
                 Json.object().put("name", name).put("peer", peer.toString()).put("client", client.toString());

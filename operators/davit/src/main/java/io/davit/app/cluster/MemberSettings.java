@@ -6,15 +6,16 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a member of a cluster is started with. Its address and invitation matter only while its data directory is new.
+ * The settings for starting a cluster member. {@code address} and {@code invitation} only apply to a new data
+ * directory.
  *
- * @param etcd the program
+ * @param etcd the etcd executable
  * @param bind the IP address to listen on
- * @param hosts at which it is reached, for its certificates
- * @param address the IP address that other members use
- * @param invitation into a cluster that exists; null to begin one
- * @param replaced the name of a lost member that makes place for it; empty for none
- * @param alone whether it goes on without all others, which are lost
+ * @param hosts the names and addresses for the member's certificates
+ * @param address the IP address advertised to other members
+ * @param invitation the credentials for joining an existing cluster; null to create a new cluster
+ * @param replaced the name of a lost member to replace, or empty
+ * @param alone whether to force a new cluster without the other members
  */
 public record MemberSettings(
         Path etcd,

@@ -11,22 +11,23 @@ import java.net.UnknownHostException;
 import java.time.Clock;
 import java.util.List;
 
-/** Makes an empty data directory that of a member: the first one of a cluster, or one that is invited. */
+/** Initializes a data directory for a cluster's first member or for a joining member. */
 final class NewMember {
 
-    /** etcd's own, and the next ones where these are taken. */
+    /** etcd's default client port. Higher ports are tried if it is in use. */
     private static final int FIRST_PORT = 2379;
 
     private static final int LAST_PORT = 2579;
 
     private NewMember() {}
 
-    /** What a crash leaves is used again. */
+    /** Initializes the directory, reusing any files left by a crashed attempt. */
     static void make(MemberSettings settings, MemberDirectory directory) {
         Invitation invitation = settings.invitation();
         if (invitation != null && directory.hasStore()) {
-            throw new ClusterException(directory.data() + " has objects, which only the first member of a cluster can"
-                    + " bring: choose another data directory with --data");
+            throw new ClusterException(
+                    directory.data()
+                            + " already contains objects, which only a cluster's first member can import: choose another data directory with --data");
         }
         List<URI> others = List.of();
         if (invitation != null) {
@@ -55,14 +56,14 @@ final class NewMember {
         }
     }
 
-    /** The first of two: for clients, which also come by the loopback address, and for other members. */
+    /** Returns the first of two free ports: the client port, which is also bound on loopback, and the peer port. */
     static int freePorts(String bind) {
         for (int port = FIRST_PORT; port < LAST_PORT; port += 2) {
             if (isFree(bind, port) && isFree("127.0.0.1", port) && isFree(bind, port + 1)) {
                 return port;
             }
         }
-        throw new ClusterException("etcd needs two free ports from " + FIRST_PORT + " on, and there are none below "
+        throw new ClusterException("etcd needs two free ports, but found none between " + FIRST_PORT + " and "
                 + LAST_PORT + " on " + bind);
     }
 

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Programs of this machine that a member needs. */
+/** Locates the executables that a cluster member needs. */
 public final class Programs {
 
     private static final String PATH = System.getenv().getOrDefault("PATH", "");
@@ -15,26 +15,26 @@ public final class Programs {
     private Programs() {}
 
     /**
-     * Where etcd is installed.
+     * Returns the path of the etcd executable.
      *
-     * @param named by its user; null for the one on the PATH
-     * @throws ClusterException when there is none; the message says how to get it
+     * @param named the path given by the user; null to search the PATH
+     * @throws ClusterException if it is not found; the message explains how to install it
      */
     public static Path etcd(@Nullable Path named) {
         if (named != null) {
             if (!Files.isExecutable(named) || Files.isDirectory(named)) {
-                throw new ClusterException("--etcd-program: " + named + " is no program that can be run");
+                throw new ClusterException("--etcd-program: " + named + " is not an executable file");
             }
             return named.toAbsolutePath();
         }
         return find("etcd", PATH)
-                .orElseThrow(() -> new ClusterException(
-                        "there is no etcd on the PATH, which keeps the objects of a cluster: install it with apt-get"
-                                + " install etcd-server (Debian, Ubuntu) or brew install etcd (macOS), or take it from"
-                                + " https://github.com/etcd-io/etcd/releases and name it with --etcd-program"));
+                .orElseThrow(() ->
+                        new ClusterException("a cluster needs etcd, which is not on the PATH: install it with apt-get"
+                                + " install etcd-server (Debian, Ubuntu) or brew install etcd (macOS), or download it from"
+                                + " https://github.com/etcd-io/etcd/releases and specify it with --etcd-program"));
     }
 
-    /** The program of this name on the PATH. */
+    /** Searches the PATH for an executable. */
     public static Optional<Path> find(String name) {
         return find(name, PATH);
     }

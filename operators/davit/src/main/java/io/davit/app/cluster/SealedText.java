@@ -10,7 +10,7 @@ import javax.crypto.Cipher;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
-/** A text that only who has the key can read or change: AES-256 in GCM, after 12 random bytes, in base64. */
+/** Encrypts strings with AES-256-GCM. The output is base64 of a random 12-byte nonce followed by the ciphertext. */
 final class SealedText {
 
     private static final int NONCE = 12;
@@ -19,7 +19,7 @@ final class SealedText {
 
     private SealedText() {}
 
-    /** In hexadecimal, as kubeadm's {@code --certificate-key}. */
+    /** Generates a key in hexadecimal, like kubeadm's {@code --certificate-key}. */
     static String newKey() {
         return HexFormat.of().formatHex(random(32));
     }
@@ -36,11 +36,13 @@ final class SealedText {
         }
     }
 
-    /** @throws GeneralSecurityException when it was sealed with another key, or changed */
+    /**
+     * @throws GeneralSecurityException if the key is wrong or the ciphertext was modified
+     */
     static String open(String sealed, String key) throws GeneralSecurityException {
         byte[] all = Base64.getDecoder().decode(sealed);
         if (all.length < NONCE) {
-            throw new GeneralSecurityException("it is too short");
+            throw new GeneralSecurityException("the ciphertext is too short");
         }
         byte[] text =
                 cipher(Cipher.DECRYPT_MODE, key, Arrays.copyOf(all, NONCE)).doFinal(all, NONCE, all.length - NONCE);

@@ -1,4 +1,4 @@
-/** A cluster of servers, each of which brings a member of the etcd that keeps their objects. */
+/** Highly available clusters in which each server runs its own etcd member (stacked etcd). */
 @NullMarked
 package io.davit.app.cluster;
 

@@ -20,10 +20,13 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** {@code davit console}: the web console for any cluster, and codes for that of {@code davit up}. */
+/**
+ * {@code davit console}: serves the web console for any cluster, and issues sign-in codes for the console of {@code
+ * davit up}.
+ */
 @Command(
         name = "console",
-        description = "Serves the web console for the cluster of a kubeconfig on this machine, until Ctrl-C.",
+        description = "Serves the web console locally for the cluster in a kubeconfig, until Ctrl-C.",
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "[code]")
 public final class ConsoleCommand implements Callable<Integer> {
@@ -55,8 +58,8 @@ public final class ConsoleCommand implements Callable<Integer> {
 
     @Command(
             name = "code",
-            description = "Prints a code that signs one browser in to the console of davit up, as the kubeconfig's"
-                    + " user. It is valid for two minutes.",
+            description =
+                    "Prints a one-time code that signs a browser in to the console of davit up as the kubeconfig's user. It is valid for two minutes.",
             mixinStandardHelpOptions = true)
     void code(@Mixin KubeconfigOption own) {
         Logging.verbosity(0);
@@ -65,8 +68,8 @@ public final class ConsoleCommand implements Callable<Integer> {
             if (!answer.ok()) {
                 throw new Problem(
                         answer.code() == 401
-                                ? api.server() + " does not know the kubeconfig's user"
-                                : api.server() + " has no console: davit console serves one for it");
+                                ? api.server() + " rejected the kubeconfig's credentials"
+                                : api.server() + " has no built-in console: run davit console to serve one locally");
             }
             print(answer.body().path("code").asString());
         }
@@ -80,7 +83,7 @@ public final class ConsoleCommand implements Callable<Integer> {
         try (Api api = new Api(access)) {
             Api.Answer answer = api.get("/api");
             if (!answer.ok()) {
-                throw new Problem(api.server() + " refuses the kubeconfig's user: " + answer.message());
+                throw new Problem(api.server() + " rejected the kubeconfig's user: " + answer.message());
             }
         }
     }

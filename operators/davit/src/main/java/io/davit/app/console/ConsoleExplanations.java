@@ -45,9 +45,9 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What {@code davit explain}, {@code hpa explain} and {@code policy scan} tell, for the console.
+ * Provides the console with the results of {@code davit explain}, {@code hpa explain} and {@code policy scan}.
  *
- * @param schedulers their configuration; null for the usual one
+ * @param schedulers the scheduler configuration file; null for the default configuration
  */
 public record ConsoleExplanations(Access access, @Nullable Path schedulers) {
 
@@ -92,14 +92,17 @@ public record ConsoleExplanations(Access access, @Nullable Path schedulers) {
         };
     }
 
-    /** With the Events of one namespace alone: many users may list no others. */
+    /**
+     * Returns a source that only lists Events in the requested namespace, because many users cannot list them
+     * cluster-wide.
+     */
     private static ObjectSource withOwnEvents(Api api, Query query) {
         Kind<Event> events = Kind.of(Event.class);
         String own = events.path(name(query, "namespace"));
         return ObjectSource.of(path -> api.download(path.equals(events.path(null)) ? own : path));
     }
 
-    /** It becomes part of a path. */
+    /** Returns a validated name parameter, which is safe to use in a URL path. */
     private static String name(Query query, String parameter) {
         String name = query.first(parameter);
         if (!NAME.matcher(name).matches()) {

@@ -21,7 +21,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code davit certs}: the certificates of a data directory. */
+/** {@code davit certs}: lists and renews the certificates in a data directory. */
 @Command(
         name = "certs",
         description = "Shows and renews the certificates of a data directory.",
@@ -31,7 +31,7 @@ public final class CertsCommand implements Runnable {
 
     private static final String ROW = "%-23s %-28s %-21s %s";
 
-    /** The key of tokens has no certificate. */
+    /** The name of the service account signing key, which has no certificate. */
     private static final String ACCOUNTS = "sa";
 
     @Spec
@@ -39,12 +39,16 @@ public final class CertsCommand implements Runnable {
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "say what to do: list, renew or etcd");
+        throw new ParameterException(spec.commandLine(), "missing subcommand: list, renew or etcd");
     }
 
-    @Command(name = "list", description = "Shows whose they are and until when.", mixinStandardHelpOptions = true)
+    @Command(
+            name = "list",
+            description = "Lists the certificates with their subjects and expiry dates.",
+            mixinStandardHelpOptions = true)
     void list(
-            @Option(names = "--data", paramLabel = "DIR", description = "As for davit up (default: .davit).") @Nullable
+            @Option(names = "--data", paramLabel = "DIR", description = "The data directory (default: .davit).")
+                    @Nullable
                     Path data) {
         CertificateDirectory certificates = open(data);
         say(ROW.formatted("NAME", "OWNER", "VALID UNTIL", "LEFT"));
@@ -53,10 +57,11 @@ public final class CertsCommand implements Runnable {
 
     @Command(
             name = "renew",
-            description = "Makes new certificates for the same keys; the old ones stay valid until their end.",
+            description =
+                    "Issues new certificates for the existing keys. The old certificates stay valid until they expire.",
             footer = {
                 "",
-                "They are renewed by themselves 60 days before their end, the authority two years before, while a server runs and when it starts."
+                "Certificates are renewed automatically 60 days before they expire (the CA two years before), at startup and while the server runs."
             },
             mixinStandardHelpOptions = true)
     void renew(
@@ -64,11 +69,11 @@ public final class CertsCommand implements Runnable {
                             arity = "0..*",
                             paramLabel = "NAME",
                             description =
-                                    "As davit certs list shows them (default: apiserver and admin), or sa for a new key"
-                                            + " that signs the tokens of service accounts.")
+                                    "Names from davit certs list (default: apiserver and admin), or sa to rotate the service account signing key.")
                     @Nullable
                     List<String> names,
-            @Option(names = "--data", paramLabel = "DIR", description = "As for davit up (default: .davit).") @Nullable
+            @Option(names = "--data", paramLabel = "DIR", description = "The data directory (default: .davit).")
+                    @Nullable
                     Path data) {
         List<String> wanted = names == null || names.isEmpty() ? List.of("apiserver", "admin") : names;
         wanted.forEach(name -> require(name, CertificateDirectory.NAMES));
@@ -78,37 +83,38 @@ public final class CertsCommand implements Runnable {
         for (String name : wanted) {
             if (name.equals(ACCOUNTS)) {
                 certificates.renewAccountKey();
-                say(ROW.formatted(name, "tokens of service accounts", "it is renewed again", ""));
+                say(ROW.formatted(name, "service account tokens", "the next rotation", ""));
             } else {
                 say(row(name, certificates.renew(name)));
             }
         }
-        say("A server that runs takes them over within a minute, and writes the administrator's kubeconfig anew.");
+        say("A running server reloads them within a minute and rewrites the admin kubeconfig.");
     }
 
     private void require(String name, List<String> names) {
         if (!name.equals(ACCOUNTS) && !names.contains(name)) {
             throw new ParameterException(
                     spec.commandLine().getSubcommands().get("renew"),
-                    "there is no certificate \"" + name + "\": it must be " + String.join(", ", names) + " or "
-                            + ACCOUNTS);
+                    "unknown certificate \"" + name + "\": must be " + String.join(", ", names) + " or " + ACCOUNTS);
         }
     }
 
     @Command(
             name = "etcd",
-            description = "Makes certificates for an etcd of yours: for its servers, peers and clients, in the files of"
-                    + " kubeadm. Those that are there are renewed.",
+            description =
+                    "Generates server, peer and client certificates for an external etcd, in kubeadm's file layout. Existing ones are renewed.",
             mixinStandardHelpOptions = true)
     void etcd(
             @Option(
                             names = "--host",
                             paramLabel = "HOST",
                             split = ",",
-                            description = "Names and addresses of its servers, beside this machine's.")
+                            description =
+                                    "Host names and IP addresses of the etcd servers, in addition to this machine's.")
                     @Nullable
                     List<String> hosts,
-            @Option(names = "--data", paramLabel = "DIR", description = "As for davit up (default: .davit).") @Nullable
+            @Option(names = "--data", paramLabel = "DIR", description = "The data directory (default: .davit).")
+                    @Nullable
                     Path data) {
         CertificateDirectory certificates = open(data);
         certificates.makeForEtcd(HostNames.ofThisMachine().and(HostNames.of(hosts == null ? List.of() : hosts)));

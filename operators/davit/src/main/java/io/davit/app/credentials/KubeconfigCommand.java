@@ -25,35 +25,36 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** {@code davit kubeconfig}: lets somebody in. */
+/** {@code davit kubeconfig}: issues a kubeconfig for a user. */
 @Command(
         name = "kubeconfig",
-        description = "Writes a kubeconfig for somebody else, with a client certificate of her own.",
+        description = "Writes a kubeconfig with a new client certificate for another user.",
         footer = {
             "",
             "For example: davit kubeconfig --user jane --role edit --namespace shop",
-            "The certificate is valid for a year, and nobody can take it back: to end what it allows, delete the role's binding.",
-            "Only --role needs the server to run."
+            "The certificate is valid for a year and cannot be revoked: to withdraw access, delete the role binding.",
+            "Only --role needs a running server."
         },
         mixinStandardHelpOptions = true)
 public final class KubeconfigCommand implements Callable<Integer> {
 
-    @Option(names = "--user", paramLabel = "NAME", required = true, description = "Her user name.")
+    @Option(names = "--user", paramLabel = "NAME", required = true, description = "The user name.")
     private String user = "";
 
-    @Option(names = "--group", paramLabel = "NAME", description = "A group that she is in; may be repeated.")
+    @Option(names = "--group", paramLabel = "NAME", description = "A group of the user; repeatable.")
     private List<String> groups = new ArrayList<>();
 
     @Option(
             names = "--role",
             paramLabel = "NAME",
-            description = "Gives her a ClusterRole such as view, edit or admin, or a Role of the namespace.")
+            description = "Grants the user a ClusterRole such as view, edit or admin, or a Role in the namespace.")
     private @Nullable String role;
 
     @Option(
             names = {"-n", "--namespace"},
             paramLabel = "NAMESPACE",
-            description = "Where the role holds (default: everywhere), and where kubectl looks (default: default).")
+            description =
+                    "The namespace of the role binding (default: cluster-wide) and of the kubeconfig's context (default: default).")
     private @Nullable String namespace;
 
     @Option(
@@ -62,19 +63,19 @@ public final class KubeconfigCommand implements Callable<Integer> {
             description = "The file to write (default: NAME.kubeconfig).")
     private @Nullable Path out;
 
-    @Option(names = "--data", paramLabel = "DIR", description = "As for davit up (default: .davit).")
+    @Option(names = "--data", paramLabel = "DIR", description = "The data directory (default: .davit).")
     private Path data = DefaultPaths.DATA;
 
     @Option(
             names = "--kubeconfig",
             paramLabel = "FILE",
-            description = "The administrator's kubeconfig (default: kubeconfig in the data directory).")
+            description = "The admin kubeconfig (default: kubeconfig in the data directory).")
     private @Nullable Path administrators;
 
     @Option(
             names = "--server",
             paramLabel = "URL",
-            description = "How she reaches the server (default: as the administrator does).")
+            description = "The server URL to write (default: the one in the admin kubeconfig).")
     private @Nullable URI server;
 
     @Spec
@@ -102,7 +103,7 @@ public final class KubeconfigCommand implements Callable<Integer> {
 
     private void check() {
         if (user.isBlank() || groups.stream().anyMatch(String::isBlank)) {
-            throw new ParameterException(spec.commandLine(), "--user and --group need a name");
+            throw new ParameterException(spec.commandLine(), "--user and --group must not be empty");
         }
         if (server != null && (!"https".equals(server.getScheme()) || server.getHost() == null)) {
             throw new ParameterException(
@@ -110,16 +111,16 @@ public final class KubeconfigCommand implements Callable<Integer> {
         }
         if (user.equals(Keyring.ADMINISTRATOR)) {
             throw new ParameterException(
-                    spec.commandLine(), "the administrator has a kubeconfig: it is in the data directory");
+                    spec.commandLine(), "the administrator already has a kubeconfig in the data directory");
         }
     }
 
-    /** The server's, which is another when the kubeconfig is not of this data directory. */
+    /** Returns the server's CA, after checking that the kubeconfig belongs to this data directory. */
     private X509Certificate authority(Access access, CertificateDirectory certificates) {
         X509Certificate authority = certificates.certificate("ca");
         if (access.authorities().stream().noneMatch(each -> each.getPublicKey().equals(authority.getPublicKey()))) {
-            throw new Problem("the administrator's kubeconfig is for another server than " + data
-                    + " is: name the right one with --kubeconfig, or the data directory with --data");
+            throw new Problem("the admin kubeconfig belongs to a different server than " + data
+                    + ": specify a matching --kubeconfig or --data");
         }
         return authority;
     }

@@ -9,28 +9,28 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A role that exists, to be given to a user by a binding of its own.
+ * Grants an existing role to a user through a dedicated binding.
  *
- * @param namespace where it holds; null for everywhere
+ * @param namespace the binding's namespace; null for a cluster-wide binding
  */
 record RoleGrant(String kind, String name, @Nullable String namespace) {
 
     private static final String GROUP = "rbac.authorization.k8s.io";
     private static final String PATH = "/apis/" + GROUP + "/v1/";
 
-    /** Looks for a ClusterRole of the name first, then for a Role in the namespace. */
+    /** Looks up a ClusterRole with this name, then a Role in the namespace. */
     static RoleGrant find(Api server, String name, @Nullable String namespace) {
         if (exists(server, PATH + "clusterroles/" + escaped(name))) {
             return new RoleGrant("ClusterRole", name, namespace);
         }
         if (namespace == null) {
-            throw new Problem("there is no ClusterRole \"" + name + "\" on " + address(server)
-                    + ": kubectl get clusterroles lists them; a Role needs its --namespace");
+            throw new Problem("ClusterRole \"" + name + "\" not found on " + address(server)
+                    + ": see kubectl get clusterroles; for a Role, specify --namespace");
         }
         if (exists(server, in(namespace) + "roles/" + escaped(name))) {
             return new RoleGrant("Role", name, namespace);
         }
-        throw new Problem("there is neither a ClusterRole \"" + name + "\" nor a Role of this name in the namespace \""
+        throw new Problem("there is neither a ClusterRole \"" + name + "\" nor a Role with that name in namespace \""
                 + namespace + "\" on " + address(server));
     }
 
@@ -47,17 +47,20 @@ record RoleGrant(String kind, String name, @Nullable String namespace) {
         String path = namespace == null ? PATH + "clusterrolebindings/" : in(namespace) + "rolebindings/";
         Api.Answer answer = server.apply(path + escaped(bindingName(user)), object);
         if (answer.code() >= 300) {
-            throw new Problem("the role was not given: " + answer.message());
+            throw new Problem("cannot create the role binding: " + answer.message());
         }
     }
 
-    /** For a sentence that begins with the user. */
+    /** Describes the grant, as a sentence fragment that follows the user name. */
     String told() {
-        return "may do what the " + kind + " \"" + name + "\" allows, "
-                + (namespace == null ? "everywhere" : "in the namespace \"" + namespace + "\"");
+        return "is bound to " + kind + " \"" + name + "\" "
+                + (namespace == null ? "cluster-wide" : "in namespace \"" + namespace + "\"");
     }
 
-    /** Two users never share one, though names of objects may not have all that users' names have. */
+    /**
+     * Returns a binding name that is unique per user, even if the user name has characters that object names cannot
+     * contain.
+     */
     private String bindingName(String user) {
         String plain = user.replaceAll("[/%]", "-") + "-" + name.replaceAll("[/%]", "-");
         return plain.equals(user + "-" + name) ? plain : plain + "-" + Integer.toHexString(user.hashCode());
@@ -66,7 +69,7 @@ record RoleGrant(String kind, String name, @Nullable String namespace) {
     private static boolean exists(Api server, String path) {
         Api.Answer answer = server.get(path);
         if (!answer.ok() && answer.code() != 404) {
-            throw new Problem(address(server) + " does not tell whether the role exists: " + answer.message());
+            throw new Problem("cannot look up the role on " + address(server) + ": " + answer.message());
         }
         return answer.ok();
     }

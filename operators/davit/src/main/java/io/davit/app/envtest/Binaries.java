@@ -13,19 +13,22 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The three programs that envtest looks for, as shell scripts.
+ * Shell scripts that replace the three binaries that envtest looks for.
  *
- * @param apiServer the command behind {@code kube-apiserver}
- * @param etcd the command behind {@code etcd}
- * @param kubectl the real one; null where there is none
- * @param version of Kubernetes, such as {@code 1.36.3}
+ * @param apiServer the command that {@code kube-apiserver} runs
+ * @param etcd the command that {@code etcd} runs
+ * @param kubectl the real kubectl, or null if it is not installed
+ * @param version the Kubernetes version, such as {@code 1.36.3}
  */
 public record Binaries(
         List<String> apiServer, List<String> etcd, @Nullable Path kubectl, String version) {
 
     private static final String HEAD = "#!/bin/sh\n# Written by davit envtest.\n";
 
-    /** A script that has a {@link WarmServer} run the program of its first argument. Only bash can connect without starting another program. */
+    /**
+     * A script that asks the {@link WarmServer} to run the program named by its first argument. It uses bash, which can
+     * open a socket without starting another process.
+     */
     private static final String CONNECT = """
             here=${0%%/*} name=$1
             shift
@@ -42,17 +45,17 @@ public record Binaries(
     private static final List<String> NAMES = List.of("kube-apiserver", "etcd", "kubectl", ".connect");
 
     /**
-     * Writes them where Go's envtest looks, and links them where fabric8's does.
+     * Writes the scripts where Go's envtest looks for them, and links them where fabric8 does.
      *
      * @param directory an absolute path
-     * @throws FileAlreadyExistsException when the directory has a program of these names that was not written here
+     * @throws FileAlreadyExistsException if the directory contains files with these names that Davit did not write
      */
     public void writeTo(Path directory) throws IOException {
         Files.createDirectories(directory);
         for (String name : NAMES) {
             requireOurs(directory.resolve(name));
         }
-        // envtest runs both with --help at each start, to see which flags they have
+        // envtest runs both with --help on every start to detect the supported flags
         write(
                 directory.resolve("kube-apiserver"),
                 help("Davit in place of kube-apiserver") + warm(directory, "kube-apiserver") + exec(apiServer));
@@ -69,7 +72,7 @@ public record Binaries(
         }
     }
 
-    /** Whether the file is one of these scripts. */
+    /** Returns whether the file is one of these scripts. */
     public static boolean isOurs(Path file) throws IOException {
         try (var in = Files.newInputStream(file)) {
             return new String(in.readNBytes(HEAD.length()), StandardCharsets.ISO_8859_1).equals(HEAD);

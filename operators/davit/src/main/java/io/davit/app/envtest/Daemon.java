@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** The process of a {@link WarmServer} in the background, one for a directory. */
+/** Manages the background {@link WarmServer} process of a directory. */
 public final class Daemon {
 
     private static final String PROCESS_FILE = ".server.process";
@@ -23,10 +23,10 @@ public final class Daemon {
     }
 
     /**
-     * Returns when the server takes programs. One that runs already stays, unless it is of another build.
+     * Starts the server and waits until it accepts requests. A running server is reused if it is from the same build.
      *
-     * @param build differs whenever the code behind the command does
-     * @return the id of the process
+     * @param build an identifier that changes whenever the command's code does
+     * @return the process ID
      */
     public long start(List<String> command, String build) throws IOException, InterruptedException {
         Optional<ProcessHandle> present = running(build);
@@ -45,7 +45,7 @@ public final class Daemon {
         while (!hasAddress()) {
             if (!process.isAlive() || System.nanoTime() - end > 0) {
                 process.destroy();
-                throw new IOException("it did not start; " + log + " says why");
+                throw new IOException("it failed to start; see " + log);
             }
             Thread.sleep(PAUSE);
         }
@@ -53,7 +53,7 @@ public final class Daemon {
         return process.pid();
     }
 
-    /** The scripts no longer use the server, and it ends after the programs that it runs. */
+    /** Detaches the scripts from the server, which exits once its running programs finish. */
     public void dismiss() throws IOException {
         Files.deleteIfExists(directory.resolve(WarmServer.ADDRESS_FILE));
         Files.deleteIfExists(directory.resolve(PROCESS_FILE));

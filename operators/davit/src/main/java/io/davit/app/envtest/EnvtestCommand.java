@@ -24,19 +24,19 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code davit envtest}: lets tests that start kube-apiserver and etcd start Davit. */
+/** {@code davit envtest}: substitutes Davit for kube-apiserver and etcd in envtest suites. */
 @Command(
         name = "envtest",
-        description = "Writes kube-apiserver, etcd and kubectl for the envtest of controller-runtime and fabric8's"
-                + " kube-api-test, and prints the variables that name them.",
+        description =
+                "Writes kube-apiserver, etcd and kubectl scripts for controller-runtime's envtest and fabric8's kube-api-test, and prints the environment variables that point to them.",
         footer = {"", "For example: eval \"$(davit envtest bin/envtest)\" && go test ./..."},
         mixinStandardHelpOptions = true)
 public final class EnvtestCommand implements Callable<Integer> {
 
-    /** Most suites are over before the optimizing compiler pays. */
+    /** Most test suites finish before the optimizing compiler pays off. */
     private static final String QUICK = "-XX:TieredStopAtLevel=1";
 
-    /** The code of a start runs only once for each test. */
+    /** Lower JIT thresholds, because startup code runs only once per test. */
     private static final List<String> EAGER = List.of(
             "-XX:Tier3InvocationThreshold=30",
             "-XX:Tier3MinInvocationThreshold=15",
@@ -45,7 +45,7 @@ public final class EnvtestCommand implements Callable<Integer> {
 
     private static final int IDLE_MINUTES = 30;
 
-    @Parameters(paramLabel = "DIR", description = "Where they go; it is made if it is missing.")
+    @Parameters(paramLabel = "DIR", description = "The output directory; created if missing.")
     private Path directory = Path.of("");
 
     @Option(names = "--kubectl", paramLabel = "FILE", description = "The real kubectl (default: the one on the PATH).")
@@ -53,10 +53,9 @@ public final class EnvtestCommand implements Callable<Integer> {
 
     @Option(
             names = "--no-daemon",
-            description =
-                    "Has each test start a JVM, which takes several times as long. By default one JVM in the background"
-                            + " runs the servers of all tests, and ends after " + IDLE_MINUTES
-                            + " minutes without one.")
+            description = "Starts a JVM for each test, which is several times slower. By default one background JVM"
+                    + " runs the servers of all tests, and exits after " + IDLE_MINUTES
+                    + " idle minutes.")
     private boolean noDaemon;
 
     @Option(names = "--serve", hidden = true, description = "Is that JVM.")
@@ -75,9 +74,10 @@ public final class EnvtestCommand implements Callable<Integer> {
         try {
             new Binaries(apiServer(), etcd(), kubectl(), ServerVersion.GIT_VERSION.substring(1)).writeTo(place);
         } catch (FileAlreadyExistsException e) {
-            throw new Problem(e.getFile() + " is there already, and is not Davit's: choose another directory", e);
+            throw new Problem(
+                    e.getFile() + " already exists and was not written by Davit: choose another directory", e);
         } catch (IOException e) {
-            throw new Problem("cannot write into " + directory + ": " + DataDirectory.describe(e), e);
+            throw new Problem("cannot write to " + directory + ": " + DataDirectory.describe(e), e);
         }
         PrintWriter out = spec.commandLine().getOut();
         String quoted = "'" + place.toString().replace("'", "'\\''") + "'";
@@ -92,20 +92,20 @@ public final class EnvtestCommand implements Callable<Integer> {
         return ExitCode.OK;
     }
 
-    /** Returns what to tell of it. The scripts work without one. */
+    /** Starts the background JVM and returns a status message. The scripts also work without it. */
     private static String startDaemon(Path place) throws InterruptedException {
         if (Programs.find("bash").isEmpty()) {
-            return "there is no bash on the PATH, so each test starts a JVM";
+            return "bash is not on the PATH, so each test starts its own JVM";
         }
         List<String> command = ThisJvm.runningDavit();
         command.addAll(command.indexOf("-cp"), EAGER);
         command.addAll(List.of("envtest", place.toString(), "--serve"));
         try {
             long process = new Daemon(place).start(command, command + " " + ThisJvm.built());
-            return "process %d runs the servers of tests, and ends after %d minutes without one"
+            return "background process %d runs the test servers and exits after %d idle minutes"
                     .formatted(process, IDLE_MINUTES);
         } catch (IOException e) {
-            return "each test starts a JVM, since none runs in the background: " + e.getMessage();
+            return "each test starts its own JVM, because the background JVM is unavailable: " + e.getMessage();
         }
     }
 
@@ -133,7 +133,7 @@ public final class EnvtestCommand implements Callable<Integer> {
         try {
             server.close();
         } catch (IOException e) {
-            // the scripts remove what is left when nobody answers
+            // the scripts remove the stale address file when they cannot connect
         }
     }
 
@@ -152,14 +152,14 @@ public final class EnvtestCommand implements Callable<Integer> {
 
     private @Nullable Path kubectl() throws IOException {
         if (kubectl != null && (!Files.isExecutable(kubectl) || Files.isDirectory(kubectl))) {
-            throw new Problem("--kubectl: " + kubectl + " is no program that can be run");
+            throw new Problem("--kubectl: " + kubectl + " is not an executable file");
         }
         Path found = kubectl == null ? Programs.find("kubectl").orElse(null) : kubectl;
         if (found != null && Binaries.isOurs(found)) {
-            throw new Problem(found + " was written by davit envtest: name the real one with --kubectl");
+            throw new Problem(found + " was written by davit envtest: specify the real kubectl with --kubectl");
         }
         if (found == null) {
-            say("there is no kubectl on the PATH. Go's envtest starts without it, fabric8's does not");
+            say("kubectl is not on the PATH: Go's envtest starts without it, but fabric8's does not");
         }
         return found == null ? null : found.toAbsolutePath();
     }

@@ -10,9 +10,10 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Answers the health check that envtest waits for before it starts the API server, and nothing else: the objects are in the API server's memory.
+ * An etcd stub that only serves the health check that envtest waits for before starting the API server. Objects are
+ * kept in the API server's memory.
  *
- * <p>It uses no library, so that it answers before envtest asks a second time.
+ * <p>It uses no libraries, so that it is ready before envtest's second poll.
  */
 public final class EtcdStandIn {
 
@@ -21,17 +22,16 @@ public final class EtcdStandIn {
     private static final int PATIENCE_MILLIS = 1000;
     private static final String HEALTHY =
             "HTTP/1.0 200 OK\r\nContent-Type: application/json\r\n\r\n{\"health\":\"true\"}";
-    private static final String OTHER =
-            "HTTP/1.0 501 Not Implemented\r\n\r\nDavit's stand-in for etcd only answers /health";
+    private static final String OTHER = "HTTP/1.0 501 Not Implemented\r\n\r\nDavit's etcd stub only serves /health";
 
     private EtcdStandIn() {}
 
-    /** Takes etcd's flags, and listens on loopback at the port of {@code --listen-client-urls}. */
+    /** Accepts etcd's flags and listens on loopback, on the port in {@code --listen-client-urls}. */
     public static void main(String... flags) throws IOException {
         var _ = start(flags);
     }
 
-    /** The same, until the result is closed. */
+    /** Like {@link #main}, but serves until the result is closed. */
     public static AutoCloseable start(String... flags) throws IOException {
         ServerSocket server = new ServerSocket(port(flags), 0, InetAddress.getLoopbackAddress());
         Thread.ofPlatform().name("etcd").start(() -> serve(server));
@@ -44,7 +44,7 @@ public final class EtcdStandIn {
                 answer(server.accept());
             }
         } catch (IOException closed) {
-            // its test is over
+            // the test has finished
         }
     }
 
@@ -73,7 +73,7 @@ public final class EtcdStandIn {
             String answer = request != null && request.startsWith("GET /health") ? HEALTHY : OTHER;
             client.getOutputStream().write(answer.getBytes(StandardCharsets.ISO_8859_1));
         } catch (IOException gone) {
-            // the client asks again
+            // the client retries
         }
     }
 }

@@ -39,11 +39,14 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.Unmatched;
 
-/** What the {@code kube-apiserver} of {@code davit envtest} runs: the API layer alone, in memory, with kube-apiserver's flags. */
+/**
+ * The {@code kube-apiserver} replacement for {@code davit envtest}: an in-memory API server without controllers that
+ * accepts kube-apiserver's flags.
+ */
 @Command(name = "kube-apiserver", hidden = true, mixinStandardHelpOptions = true)
 public final class KubeApiServerCommand implements Callable<Integer> {
 
-    /** Flags that envtest always gives, and that change nothing for a test here. */
+    /** Flags that envtest always passes and that are safe to ignore. */
     private static final Set<String> NEEDLESS = Set.of(
             "--etcd-servers",
             "--allow-privileged",
@@ -95,7 +98,7 @@ public final class KubeApiServerCommand implements Callable<Integer> {
         return ExitCode.OK;
     }
 
-    /** Starts one for another process, whose working directory and stderr these are. */
+    /** Starts a server on behalf of another process, using that process's working directory and stderr. */
     static AutoCloseable start(List<String> flags, Path workingDirectory, PrintWriter err) {
         KubeApiServerCommand command = new KubeApiServerCommand();
         try {
@@ -109,7 +112,7 @@ public final class KubeApiServerCommand implements Callable<Integer> {
         return command.start()::run;
     }
 
-    /** Returns what stops it. */
+    /** Starts the server and returns a callback that stops it. */
     private Runnable start() {
         nameIgnoredFlags();
         Store store = MemoryStore.create();
@@ -140,7 +143,7 @@ public final class KubeApiServerCommand implements Callable<Integer> {
                 .map(flag -> flag.split("=", 2)[0])
                 .filter(flag -> !NEEDLESS.contains(flag))
                 .distinct()
-                .forEach(flag -> err.println("kube-apiserver: Davit has no " + flag + ", and goes on without it"));
+                .forEach(flag -> err.println("kube-apiserver: ignoring unsupported flag " + flag));
         err.flush();
     }
 
@@ -156,11 +159,9 @@ public final class KubeApiServerCommand implements Callable<Integer> {
 
     private List<X509Certificate> clientAuthorities() {
         try {
-            return clientAuthorities == null
-                    ? List.of()
-                    : Pem.certificates(pem("the file of --client-ca-file", clientAuthorities));
+            return clientAuthorities == null ? List.of() : Pem.certificates(pem("--client-ca-file", clientAuthorities));
         } catch (GeneralSecurityException e) {
-            throw new Problem("the file of --client-ca-file " + clientAuthorities + " holds no certificate in PEM", e);
+            throw new Problem("--client-ca-file " + clientAuthorities + " contains no PEM certificate", e);
         }
     }
 

@@ -27,12 +27,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 
 /**
- * Runs the programs of {@link Binaries} in this JVM, which saves each test the start of one.
+ * Runs the programs of {@link Binaries} in this JVM, which saves a JVM startup per test.
  *
- * <p>A script finds port and secret in a file that only its user can read. It sends the secret, the program's name, its working directory, the number of
- * flags and the flags, each ended by a zero byte. The program runs until the connection ends, so also when the script is killed.
+ * <p>A script reads the port and a secret from a file that only its owner can read. It sends the secret, the program
+ * name, the working directory, the flag count and the flags, each NUL-terminated. The program runs until the connection
+ * closes, which also happens when the script is killed.
  *
- * <p>It ends when no program runs and that file is gone or another server's.
+ * <p>The server exits when no program is running and that file is missing or points to another server.
  */
 public final class WarmServer implements AutoCloseable {
 
@@ -42,10 +43,12 @@ public final class WarmServer implements AutoCloseable {
     private static final int PATIENCE_MILLIS = 10_000;
     private static final int CHECK_MILLIS = 1_000;
 
-    /** Stands in for one of the binaries. */
+    /** An in-process replacement for one of the binaries. */
     public interface Program {
 
-        /** @param err reaches the script's stderr */
+        /**
+         * @param err forwarded to the script's stderr
+         */
         AutoCloseable start(List<String> flags, Path workingDirectory, PrintWriter err) throws IOException;
     }
 
@@ -58,7 +61,9 @@ public final class WarmServer implements AutoCloseable {
     private final AtomicInteger running = new AtomicInteger();
     private volatile long lastEnd = System.nanoTime();
 
-    /** @param describe words for what a program's start throws */
+    /**
+     * @param describe formats an exception thrown while a program starts
+     */
     public WarmServer(Path directory, Map<String, Program> programs, Function<Throwable, String> describe)
             throws IOException {
         this.programs = programs;
@@ -72,9 +77,9 @@ public final class WarmServer implements AutoCloseable {
     }
 
     /**
-     * Returns when it is closed or no longer needed.
+     * Serves until closed or no longer needed.
      *
-     * @param idle how long it waits for the next program
+     * @param idle the idle timeout
      */
     public void serve(Duration idle) throws IOException {
         try {
@@ -130,7 +135,7 @@ public final class WarmServer implements AutoCloseable {
                 err.println(name + ": " + describe.apply(e));
             }
         } catch (IOException gone) {
-            // the script has ended before it had said what to run
+            // the script exited before sending its request
         } finally {
             lastEnd = System.nanoTime();
             running.decrementAndGet();

@@ -1,4 +1,4 @@
-/** Programs that stand in for kube-apiserver and etcd in Go's and Java's envtest. */
+/** Replacements for kube-apiserver and etcd in Go and Java envtest suites. */
 @NullMarked
 package io.davit.app.envtest;
 

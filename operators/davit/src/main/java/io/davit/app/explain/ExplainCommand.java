@@ -26,7 +26,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code davit explain}: why something is as it is. */
+/** {@code davit explain}: diagnoses pods, nodes, PVCs, scheduling and connectivity. */
 @Command(
         name = "explain",
         description = "Explains decisions of the control plane.",
@@ -40,12 +40,12 @@ public final class ExplainCommand implements Runnable {
     @Override
     public void run() {
         throw new ParameterException(
-                spec.commandLine(), "say what to explain: pod, node, claim, schedule or connection");
+                spec.commandLine(), "missing subcommand: pod, node, claim, schedule or connection");
     }
 
     @Command(
             name = "pod",
-            description = "Shows why a pod does not start, or ends again and again.",
+            description = "Explains why a pod does not start or keeps crashing.",
             mixinStandardHelpOptions = true)
     void pod(
             @Parameters(paramLabel = "POD", description = "The pod's name.") String name,
@@ -56,7 +56,7 @@ public final class ExplainCommand implements Runnable {
 
     @Command(
             name = "node",
-            description = "Shows why a node is not ready, or takes no pods.",
+            description = "Explains why a node is not ready or not schedulable.",
             mixinStandardHelpOptions = true)
     void node(
             @Parameters(paramLabel = "NODE", description = "The node's name.") String name,
@@ -71,10 +71,10 @@ public final class ExplainCommand implements Runnable {
 
     @Command(
             name = "claim",
-            description = "Shows why a PersistentVolumeClaim has no volume.",
+            description = "Explains why a PersistentVolumeClaim is not bound.",
             mixinStandardHelpOptions = true)
     void claim(
-            @Parameters(paramLabel = "CLAIM", description = "The claim's name.") String name,
+            @Parameters(paramLabel = "CLAIM", description = "The PersistentVolumeClaim's name.") String name,
             @Mixin NamespaceOption namespace,
             @Mixin KubeconfigOption kubeconfig) {
         diagnose(
@@ -97,25 +97,27 @@ public final class ExplainCommand implements Runnable {
         PrintWriter out = spec.commandLine().getOut();
         try (Api api = new Api(access)) {
             out.print(doctor.ask(ObjectSource.of(api::download), api::download, where, name)
-                    .orElseThrow(() -> new Problem("there is no %s \"%s\"%s"
-                            .formatted(kind, name, kind.equals("node") ? "" : " in the namespace " + where))));
+                    .orElseThrow(() -> new Problem("%s \"%s\" not found%s"
+                            .formatted(kind, name, kind.equals("node") ? "" : " in namespace " + where))));
             out.flush();
         }
     }
 
     @Command(
             name = "schedule",
-            description = "Shows for a pod what each node lacks, and how well the others fit. Nothing is changed.",
+            description =
+                    "Shows why each node does or does not fit a pod, and how the feasible nodes score (read-only).",
             footer = {"", "For example: davit explain schedule web-0 -n shop"},
             mixinStandardHelpOptions = true)
     void schedule(
-            @Parameters(paramLabel = "POD", description = "The pod's name; it may have a node already.") String name,
+            @Parameters(paramLabel = "POD", description = "The pod name; the pod may already be scheduled.")
+                    String name,
             @Mixin NamespaceOption namespace,
             @Mixin KubeconfigOption kubeconfig,
             @Option(
                             names = "--scheduler-config",
                             paramLabel = "FILE",
-                            description = "How its schedulers are configured, as for davit up.")
+                            description = "The KubeSchedulerConfiguration that davit up was started with.")
                     @Nullable
                     Path configuration) {
         Logging.verbosity(0);
@@ -128,7 +130,7 @@ public final class ExplainCommand implements Runnable {
         try (Api api = new Api(access)) {
             out.print(Explanation.of(where, name, schedulers, api::download)
                     .orElseThrow(() -> new Problem(
-                            "there is no pod \"%s\" in the namespace %s: name another with -n, or see kubectl get pods -A"
+                            "pod \"%s\" not found in namespace %s: specify another namespace with -n, or see kubectl get pods -A"
                                     .formatted(name, where))));
             out.flush();
         }
@@ -136,8 +138,7 @@ public final class ExplainCommand implements Runnable {
 
     @Command(
             name = "connection",
-            description =
-                    "Shows whether something reaches something else, step by step, and what ends the way. Nothing is sent.",
+            description = "Traces a connection step by step and shows what blocks it. No traffic is sent.",
             footer = {
                 "",
                 "For example: davit explain connection web-0 db:5432 -n shop",
@@ -153,8 +154,9 @@ public final class ExplainCommand implements Runnable {
             @Parameters(
                             index = "1",
                             paramLabel = "TO:PORT",
-                            description = "A Service's name as the client would use it, a pod (pod/web-0, shop/web-0),"
-                                    + " an IP address, or a URL.")
+                            description =
+                                    "A Service name as the client would resolve it, a pod (pod/web-0, shop/web-0),"
+                                            + " an IP address, or a URL.")
                     String to,
             @Mixin NamespaceOption namespace,
             @Option(names = "--protocol", paramLabel = "NAME", description = "TCP, UDP or SCTP (default: TCP).")
@@ -164,8 +166,7 @@ public final class ExplainCommand implements Runnable {
                             names = "--rules",
                             paramLabel = "MODE",
                             description =
-                                    "Also shows what the client's node has for the Service, if kube-proxy's mode is"
-                                            + " this: nftables, iptables or ipvs.")
+                                    "Also shows the Service's rules on the client's node for this kube-proxy mode: nftables, iptables or ipvs.")
                     @Nullable
                     RuleFormat rules,
             @Mixin KubeconfigOption kubeconfig) {

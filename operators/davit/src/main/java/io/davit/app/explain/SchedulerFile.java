@@ -6,7 +6,7 @@ import io.davit.scheduler.configuration.ConfigurationException;
 import io.davit.scheduler.configuration.SchedulerConfiguration;
 import java.nio.file.Path;
 
-/** The file that says which schedulers there are. */
+/** Reads a KubeSchedulerConfiguration file. */
 public final class SchedulerFile {
 
     private SchedulerFile() {}

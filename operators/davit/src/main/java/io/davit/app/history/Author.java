@@ -13,20 +13,22 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Who wrote a state of an object, as its managedFields tell.
+ * The field manager that wrote a revision of an object, according to its managedFields.
  *
  * @param operation {@code Update} or {@code Apply}
- * @param subresource empty for the object itself
- * @param time of the write, to the second; empty when it is not told
- * @see <a href="https://kubernetes.io/docs/reference/using-api/server-side-apply/#field-management">Field management</a>
+ * @param subresource the subresource, or empty for the main resource
+ * @param time the time of the write, to the second; empty if unknown
+ * @see <a href="https://kubernetes.io/docs/reference/using-api/server-side-apply/#field-management">Field
+ *     management</a>
  */
 record Author(String manager, String operation, String subresource, String time) {
 
     /**
-     * The author of the write that made {@code after} of {@code before}: whose entry is new or has another time; else, for a second write
-     * in the same second, who owns the most of what changed. Null when the object does not tell, as when a write only removed fields.
+     * Returns the manager that changed {@code before} into {@code after}: the one whose entry is new or has a new
+     * timestamp. For a second write within the same second, returns the owner of most changed fields. Returns null if
+     * the manager cannot be determined, such as when the write only removed fields.
      *
-     * @param before null when the object was created
+     * @param before null if the object was created
      */
     static @Nullable Author of(@Nullable ObjectNode before, ObjectNode after, List<Change> changes) {
         List<JsonNode> old = before == null ? List.of() : entries(before);
@@ -48,7 +50,7 @@ record Author(String manager, String operation, String subresource, String time)
                 .orElse(null);
     }
 
-    /** The newest time that a state tells, at least that of its creation. */
+    /** Returns the latest timestamp recorded in the object, falling back to its creation time. */
     static String lastTime(ObjectNode state) {
         return entries(state).stream()
                 .map(entry -> text(entry, "time"))
@@ -76,7 +78,7 @@ record Author(String manager, String operation, String subresource, String time)
         for (Step step : path) {
             JsonNode next = next(at, step);
             if (next.isMissingNode()) {
-                // An owner of a list or map that is one value owns all that is in it.
+                // The owner of an atomic list or map owns everything in it.
                 return at != fields && at.isEmpty();
             }
             at = next;

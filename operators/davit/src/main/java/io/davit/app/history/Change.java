@@ -5,11 +5,11 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * A field that is not as it was.
+ * A change to one field.
  *
- * @param before null when the field was not there
- * @param after null when it is no longer there
- * @param secret whether the values must not be shown
+ * @param before null if the field was added
+ * @param after null if the field was removed
+ * @param secret whether the values must be redacted
  */
 record Change(
         List<Step> path,

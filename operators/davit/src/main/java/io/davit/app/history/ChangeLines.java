@@ -9,9 +9,9 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Fields that changed, for people: a line for each.
+ * Formats field changes as text, one line per field.
  *
- * <p>Long values are cut. Nothing that a terminal would obey gets through.
+ * <p>Long values are truncated, and terminal control characters are escaped.
  */
 public final class ChangeLines {
 
@@ -20,16 +20,18 @@ public final class ChangeLines {
     private final CharsetEncoder encoder;
     private final String arrow;
 
-    /** @param charset what the terminal shows: what it lacks is escaped */
+    /**
+     * @param charset the terminal's charset; characters outside it are escaped
+     */
     public ChangeLines(Charset charset) {
         this.encoder = charset.newEncoder();
         this.arrow = encoder.canEncode('→') ? " → " : " -> ";
     }
 
     /**
-     * The fields in which two states of an object differ, with their values; none when only the server's bookkeeping does.
+     * Returns the changed fields with their values. The result is empty if only server-maintained metadata differs.
      *
-     * @param secret whether it is a Secret, whose values are not shown
+     * @param secret whether the object is a Secret, whose values are redacted
      */
     public List<String> between(ObjectNode before, ObjectNode after, boolean secret) {
         List<Change> changes = Differences.between(before, after);
@@ -37,7 +39,7 @@ public final class ChangeLines {
                 .stream().map(this::line).toList();
     }
 
-    /** The same fields without their values. */
+    /** Returns the changed fields without their values. */
     public List<String> fields(ObjectNode before, ObjectNode after) {
         return Differences.between(before, after).stream()
                 .map(change -> printable(Step.text(change.path())))
@@ -50,7 +52,7 @@ public final class ChangeLines {
         return printable(Step.text(change.path()) + ": ") + printable(values);
     }
 
-    /** Without control characters and the like, which a terminal would obey, and without what its character set lacks. */
+    /** Escapes control characters and characters that the terminal's charset cannot encode. */
     public String printable(String text) {
         StringBuilder printable = new StringBuilder(text.length());
         text.codePoints().forEach(point -> {

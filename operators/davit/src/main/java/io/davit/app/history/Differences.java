@@ -14,16 +14,16 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The fields in which two states of an object differ.
+ * Computes the field-level diff between two revisions of an object.
  *
- * <p>Elements of a list that have keys of their own are compared with their namesakes, wherever they stand; lists of plain values are
- * compared as a whole. What the server itself counts along (resourceVersion, generation, managedFields) is left out.
+ * <p>Elements of keyed lists are matched by key, regardless of position. Lists of scalars are compared atomically.
+ * Server-maintained metadata (resourceVersion, generation, managedFields) is ignored.
  */
 final class Differences {
 
     private static final Set<String> BOOKKEEPING = Set.of("resourceVersion", "generation", "managedFields");
 
-    /** What elements of lists are known by, the likeliest first: a list is keyed by the first that tells all its elements apart. */
+    /** Candidate list keys, most likely first. The first one that uniquely identifies every element is used. */
     private static final List<List<String>> KEYS = List.of(
             List.of("name"),
             List.of("type"),

@@ -9,10 +9,10 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Finds what a person calls a resource among those that a server has.
- * Where several groups have one of the name, the first counts, as for kubectl.
+ * Resolves a resource name through API discovery. If several groups match, the first wins, as in kubectl.
  *
- * @see <a href="https://kubernetes.io/docs/concepts/overview/kubernetes-api/#aggregated-discovery">Aggregated discovery</a>
+ * @see <a href="https://kubernetes.io/docs/concepts/overview/kubernetes-api/#aggregated-discovery">Aggregated
+ *     discovery</a>
  */
 final class Discovery {
 
@@ -42,7 +42,7 @@ final class Discovery {
     private void read(String path) {
         Answer answer = api.get(path, ACCEPT);
         if (!answer.ok()) {
-            throw new ClientException("cannot learn what " + api.server() + " serves: " + answer.message());
+            throw new ClientException("API discovery on " + api.server() + " failed: " + answer.message());
         }
         for (JsonNode group : answer.body().path("items")) {
             String name = group.path("metadata").path("name").asString("");

@@ -15,13 +15,13 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The revisions of one object, from the newest back to its creation, or to where the past is no longer kept.
+ * The revisions of one object, from the latest back to its creation or to the compaction point.
  *
- * <p>It walks by reading the object at its own resourceVersion minus 1, again and again: each step is one read of one object.
+ * <p>Each step is a single GET of the object at its own resourceVersion minus 1.
  */
 public final class History implements AutoCloseable {
 
-    /** What an answer of 410 says at its end: the oldest revision that is kept. */
+    /** Extracts the oldest available revision from the end of a 410 Gone message. */
     private static final Pattern OLDEST = Pattern.compile("\\((\\d+)\\)$");
 
     private final Api api;
@@ -37,10 +37,10 @@ public final class History implements AutoCloseable {
     }
 
     /**
-     * Finds the resource.
+     * Resolves the resource and returns the object's history.
      *
-     * @param resource a name of it, as kubectl takes them
-     * @param namespace null for the one of the kubeconfig's context
+     * @param resource a resource name in any form that kubectl accepts
+     * @param namespace null for the kubeconfig context's namespace
      */
     public static History of(Access access, String resource, @Nullable String namespace, String name) {
         Api api = new Api(access);
@@ -53,7 +53,6 @@ public final class History implements AutoCloseable {
         }
     }
 
-    /** What it is the history of. */
     Resource resource() {
         return resource;
     }
@@ -67,11 +66,11 @@ public final class History implements AutoCloseable {
     }
 
     /**
-     * Tells the revisions, newest first.
+     * Emits the revisions, newest first.
      *
-     * @param at begins with the state at this revision; 0 for the newest
-     * @param limit at most so many; 0 for all
-     * @return whether the telling ended at the object's creation or the limit, not where the past is no longer kept
+     * @param at the revision to start from; 0 for the latest
+     * @param limit the maximum number of revisions; 0 for all
+     * @return true if the walk reached the object's creation or the limit, false if it reached compacted history
      */
     boolean tell(long at, int limit, Consumer<Revision> to) {
         int left = limit == 0 ? Integer.MAX_VALUE : limit;
@@ -103,7 +102,7 @@ public final class History implements AutoCloseable {
         api.close();
     }
 
-    /** What was before a state. */
+    /** The result of looking up the previous revision. */
     private sealed interface Past {
 
         record State(ObjectNode object) implements Past {}
@@ -145,8 +144,9 @@ public final class History implements AutoCloseable {
             case 410 -> new Past.Forgotten();
             case 200 -> {
                 if (revision(answer.body()) >= revision) {
-                    throw new ClientException(api.server()
-                            + " cannot show the past of one object: it answers with the newest state (Davit can)");
+                    throw new ClientException(
+                            api.server()
+                                    + " cannot show the past revisions of a single object: it returned the latest state (Davit supports this)");
                 }
                 yield new Past.State(answer.body());
             }
@@ -154,7 +154,7 @@ public final class History implements AutoCloseable {
         };
     }
 
-    /** Null when there is none. */
+    /** Returns the current object, or null if it does not exist. */
     private @Nullable ObjectNode newest() {
         Answer answer = api.get(resource.path(namespace, name));
         if (!answer.ok() && answer.code() != 404) {
@@ -166,25 +166,26 @@ public final class History implements AutoCloseable {
     private ObjectNode stateAt(long revision) {
         Answer answer = api.get(exactly(revision));
         if (answer.code() == 404) {
-            throw new ClientException(what() + " was not there at resourceVersion " + revision);
+            throw new ClientException(what() + " did not exist at resourceVersion " + revision);
         }
         if (answer.code() == 410) {
-            throw new ClientException("resourceVersion " + revision + " is no longer kept" + oldest(answer));
+            throw new ClientException("resourceVersion " + revision + " has been compacted" + oldest(answer));
         }
         if (answer.code() == 504) {
-            throw new ClientException("resourceVersion " + revision + " is yet to come");
+            throw new ClientException("resourceVersion " + revision + " is in the future");
         }
         if (!answer.ok()) {
             throw new ClientException(answer.message());
         }
         if (revision(answer.body()) > revision) {
             throw new ClientException(
-                    api.server() + " cannot show the past of one object: it answers with the newest state (Davit can)");
+                    api.server()
+                            + " cannot show the past revisions of a single object: it returned the latest state (Davit supports this)");
         }
         return answer.body();
     }
 
-    /** The last deletion of the object that is still kept: a watch from the oldest revision tells of it. */
+    /** Finds the object's most recent deletion by watching from the oldest available revision. */
     private Deletion deletion() {
         Answer answer = api.get(exactly(1));
         Matcher oldest = OLDEST.matcher(answer.message());
@@ -198,7 +199,7 @@ public final class History implements AutoCloseable {
             }
         }
         if (gone == null) {
-            throw new ClientException(what() + " not found, now or in what is kept of the past");
+            throw new ClientException(what() + " not found, now or in the retained history");
         }
         long revision = revision(gone);
         ObjectNode last = stateAt(revision - 1);
@@ -217,14 +218,14 @@ public final class History implements AutoCloseable {
 
     private static String oldest(Answer expired) {
         Matcher oldest = OLDEST.matcher(expired.message());
-        return oldest.find() ? ": the oldest kept is " + oldest.group(1) : "";
+        return oldest.find() ? ": the oldest available is " + oldest.group(1) : "";
     }
 
     private static long revision(ObjectNode object) {
         try {
             return Long.parseLong(Meta.of(object).resourceVersion());
         } catch (NumberFormatException e) {
-            throw new ClientException("the server's resourceVersion is no number: the past cannot be told", e);
+            throw new ClientException("cannot read the history: the server's resourceVersion is not a number", e);
         }
     }
 }

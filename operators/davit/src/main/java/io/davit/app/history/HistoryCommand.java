@@ -19,15 +19,15 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code davit history}: who changed which fields of an object, and when. */
+/** {@code davit history}: shows who changed which fields of an object, and when. */
 @Command(
         name = "history",
         description =
-                "Tells who changed which fields of an object, and when, newest first, as far back as the server keeps the past.",
+                "Shows who changed which fields of an object and when, newest first, as far back as the server retains history.",
         footer = {
             "",
             "For example: davit history deployment web -n shop",
-            "Values of Secrets are never shown. The server keeps everything for at least 5 minutes: see davit up --keep-history."
+            "Secret values are never shown. The server retains at least 5 minutes of history: see davit up --keep-history."
         },
         mixinStandardHelpOptions = true)
 public final class HistoryCommand implements Callable<Integer> {
@@ -53,19 +53,19 @@ public final class HistoryCommand implements Callable<Integer> {
     @Option(
             names = {"-o", "--output"},
             paramLabel = "FORMAT",
-            description = "text, json or yaml (default: text).")
+            description = "Output format: text, json or yaml (default: text).")
     private String output = "text";
 
     @Option(
             names = "--at",
             paramLabel = "REVISION",
-            description = "Begins with the object as it was at this resourceVersion, also of one that is deleted.")
+            description = "Starts from the object's state at this resourceVersion; also works for deleted objects.")
     private long at;
 
-    @Option(names = "--limit", paramLabel = "N", description = "At most so many revisions (default: all).")
+    @Option(names = "--limit", paramLabel = "N", description = "The maximum number of revisions (default: all).")
     private int limit;
 
-    @Option(names = "-v", description = "Says more on stderr when something fails.")
+    @Option(names = "-v", description = "Prints error details to stderr.")
     private boolean verbose;
 
     @Spec
@@ -106,16 +106,16 @@ public final class HistoryCommand implements Callable<Integer> {
         };
     }
 
-    /** The resource and the name, given as two words or as one with a slash. */
+    /** Returns the resource and the name, given as {@code TYPE NAME} or {@code TYPE/NAME}. */
     private String[] words() {
         String[] words = what.size() == 1 ? what.getFirst().split("/", 2) : what.toArray(String[]::new);
         if (words.length != 2 || words[0].isEmpty() || words[1].isEmpty()) {
-            throw misunderstood("a resource and a name are needed, as in: deployment web");
+            throw misunderstood("a resource and a name are required, such as: deployment web");
         }
         return words;
     }
 
-    /** What the console writes in. */
+    /** Returns the terminal's charset. */
     private static Charset charset() {
         return System.out.charset();
     }

@@ -10,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 
-/** Which keys of a store were written between two revisions. Values are not kept. */
+/** Collects the keys written to a store between two revisions, without their values. */
 final class KeyChanges implements WatchListener {
 
     private static final int PATIENCE_SECONDS = 20;
@@ -25,13 +25,13 @@ final class KeyChanges implements WatchListener {
         this.upTo = upTo;
     }
 
-    /** The writes after one revision, up to and including another, the oldest first. */
+    /** Returns the writes after revision {@code after}, up to and including {@code upTo}, oldest first. */
     static List<Written> read(Store store, String prefix, long after, long upTo) {
         KeyChanges changes = new KeyChanges(upTo);
         try (Subscription _ = store.watch(prefix, after, changes)) {
             return changes.done.orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS).join();
         } catch (CompletionException e) {
-            throw new StoreException("the store did not tell its history: try again", e);
+            throw new StoreException("cannot read the store's history: try again", e);
         }
     }
 

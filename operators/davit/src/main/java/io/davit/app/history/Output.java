@@ -3,18 +3,18 @@ package io.davit.app.history;
 import java.io.PrintWriter;
 import java.nio.charset.Charset;
 
-/** The ways a history can be shown. */
+/** The output formats of {@code davit history}. */
 public enum Output {
     TEXT,
     JSON,
     YAML;
 
     /**
-     * Tells a history, newest revision first.
+     * Prints a history, newest revision first.
      *
-     * @param at begins with the state at this revision; 0 for the newest
-     * @param limit at most so many revisions; 0 for all
-     * @param charset what the writer writes in: what it cannot write is escaped
+     * @param at the revision to start from; 0 for the latest
+     * @param limit the maximum number of revisions; 0 for all
+     * @param charset the writer's charset; characters outside it are escaped
      */
     public void tell(History history, long at, int limit, PrintWriter out, Charset charset) {
         Report report = this == TEXT ? new TextReport(history, out, charset) : new TreeReport(history, this, out);

@@ -2,9 +2,11 @@ package io.davit.app.history;
 
 import java.util.function.Consumer;
 
-/** Shows revisions as they come, and says at the end whether there were more. */
+/** Renders a stream of revisions. */
 interface Report extends Consumer<Revision> {
 
-    /** @param whole false when older revisions are no longer kept */
+    /**
+     * @param whole false if older revisions have been compacted
+     */
     void end(boolean whole);
 }

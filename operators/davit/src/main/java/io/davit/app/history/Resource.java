@@ -3,15 +3,15 @@ package io.davit.app.history;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 
-/** A resource as discovery tells of it. */
+/** An API resource returned by discovery. */
 record Resource(String group, String version, String plural, String kind, boolean namespaced) {
 
-    /** As kubectl prints it: {@code deployments.apps}. */
+    /** Returns the qualified name as kubectl prints it, such as {@code deployments.apps}. */
     String qualified() {
         return group.isEmpty() ? plural : plural + "." + group;
     }
 
-    /** The path of its objects; the namespace counts only where there is one. */
+    /** Returns the collection path. The namespace is ignored for cluster-scoped resources. */
     String path(String namespace) {
         String root = group.isEmpty() ? "/api/" + version : "/apis/" + group + "/" + version;
         return root + (namespaced ? "/namespaces/" + segment(namespace) : "") + "/" + plural;
@@ -21,7 +21,7 @@ record Resource(String group, String version, String plural, String kind, boolea
         return path(namespace) + "/" + segment(name);
     }
 
-    /** Whether its objects' values are secret. */
+    /** Returns whether the objects' values must be redacted. */
     boolean isSecret() {
         return group.isEmpty() && plural.equals("secrets");
     }

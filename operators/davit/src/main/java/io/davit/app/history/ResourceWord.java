@@ -3,10 +3,13 @@ package io.davit.app.history;
 import java.util.Collection;
 import java.util.Locale;
 
-/** What a person calls a resource: its plural, singular, kind or a short name, with or without {@code .group} or {@code .version.group}. */
+/**
+ * Matches a resource name typed by a user: a plural, singular, kind or short name, optionally followed by {@code
+ * .group} or {@code .version.group}.
+ */
 public final class ResourceWord {
 
-    /** The rank of resources that have another name. */
+    /** The rank of a resource that does not match. */
     public static final int NO_MATCH = 3;
 
     private final String name;
@@ -18,7 +21,7 @@ public final class ResourceWord {
         this.group = dot < 0 ? "" : asked.substring(dot + 1);
     }
 
-    /** Whether resources of this group and version can be meant. */
+    /** Returns whether the name can refer to a resource in this group and version. */
     public boolean allows(String group, String version) {
         return this.group.isEmpty()
                 || this.group.equals(group)
@@ -26,7 +29,7 @@ public final class ResourceWord {
                 || this.group.equals(version + "." + group);
     }
 
-    /** The lowest rank counts: a plural before a singular, and that before a short name. */
+    /** Ranks a match; lower is better. A plural beats a singular, which beats a short name. */
     public int rank(String plural, String singular, String kind, Collection<String> shortNames) {
         if (plural.equals(name)) {
             return 0;

@@ -6,10 +6,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * One write to an object.
  *
- * @param time RFC 3339; empty when nothing tells it
- * @param notBefore a time that it cannot be before, where the time itself is not told; empty when nothing tells this either
- * @param author null when nothing tells it
- * @param changes empty where there is nothing to compare with
+ * @param time the RFC 3339 time of the write; empty if unknown
+ * @param notBefore a lower bound for an unknown time; empty if that is unknown too
+ * @param author null if unknown
+ * @param changes empty if there is no previous revision to compare with
  */
 record Revision(
         long resourceVersion,
@@ -23,7 +23,7 @@ record Revision(
         CREATED,
         CHANGED,
         DELETED,
-        /** There is a state, but what it was made of is no longer kept. */
+        /** The oldest available revision, whose predecessor has been compacted. */
         OLDEST_KEPT
     }
 

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Keeps the values of a Secret to itself: which of them changed is told, what they are is not. */
+/** Redacts Secret values in a diff, while still showing which keys changed. */
 final class Secrecy {
 
     private static final Set<String> SECRET = Set.of("data", "stringData");
@@ -31,7 +31,7 @@ final class Secrecy {
         return kept;
     }
 
-    /** Data that came or went as a whole is told key by key. */
+    /** Splits an added or removed data map into one change per key. */
     private static void eachKey(Change change, List<Change> to) {
         if (change.path().size() > 1 || !(isMap(change.before()) && isMap(change.after()))) {
             to.add(change.kept());
@@ -42,7 +42,7 @@ final class Secrecy {
         }
     }
 
-    /** What was last applied holds the data, too. */
+    /** The last-applied-configuration annotation also contains the data. */
     private static void annotations(Change change, List<Change> to) {
         List<Change> each = change.path().size() == 2 && isMap(change.before()) && isMap(change.after())
                 ? members(change)

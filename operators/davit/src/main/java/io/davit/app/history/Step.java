@@ -6,10 +6,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import tools.jackson.databind.node.ObjectNode;
 
-/** One step of the way to a field. */
+/** One segment of a field path. */
 sealed interface Step {
 
-    /** A member of an object or a map. */
+    /** An object field or a map key. */
     record Member(String name) implements Step {
 
         private static final Pattern PLAIN = Pattern.compile("[A-Za-z_$][A-Za-z0-9_-]*");
@@ -20,7 +20,7 @@ sealed interface Step {
         }
     }
 
-    /** The element of a list that has these values of its keys. */
+    /** A list element, identified by its key values. */
     record Keyed(List<String> keys, ObjectNode element) implements Step {
 
         @Override
@@ -31,7 +31,7 @@ sealed interface Step {
         }
     }
 
-    /** An element of a list by its place. */
+    /** A list element, identified by its index. */
     record Index(int at) implements Step {
 
         @Override
@@ -40,7 +40,7 @@ sealed interface Step {
         }
     }
 
-    /** The way as a person reads it: {@code .spec.containers[name="web"].image}. */
+    /** Formats a path, such as {@code .spec.containers[name="web"].image}. */
     static String text(List<Step> path) {
         return path.stream().map(Step::toString).collect(Collectors.joining());
     }

@@ -3,7 +3,7 @@ package io.davit.app.history;
 import java.io.PrintWriter;
 import java.nio.charset.Charset;
 
-/** For people: a line for each revision, and beneath it a line for each field that changed. */
+/** Renders a history as text: one line per revision, followed by one line per changed field. */
 final class TextReport implements Report {
 
     private final History history;
@@ -30,7 +30,7 @@ final class TextReport implements Report {
         switch (revision.event()) {
             case CREATED -> out.println("  created");
             case DELETED -> out.println("  deleted");
-            case OLDEST_KEPT -> out.println("  (what this write changed is no longer known)");
+            case OLDEST_KEPT -> out.println("  (changes unknown: the previous revision has been compacted)");
             case CHANGED -> changes(revision);
         }
         out.flush();
@@ -40,13 +40,13 @@ final class TextReport implements Report {
     public void end(boolean whole) {
         if (!whole) {
             out.println();
-            out.println("Older revisions are no longer kept.");
+            out.println("Older revisions have been compacted.");
         }
     }
 
     private void changes(Revision revision) {
         if (revision.changes().isEmpty()) {
-            out.println("  (no field changed, only who owns them)");
+            out.println("  (only field ownership changed)");
         }
         for (Change change : revision.changes()) {
             out.println("  " + lines.line(change));
@@ -63,7 +63,7 @@ final class TextReport implements Report {
                 : revision.notBefore().isEmpty() ? "(time unknown)" : revision.notBefore() + " or later";
     }
 
-    /** The API doesn't tell who deleted an object. */
+    /** Returns the manager to display. The API does not record who deleted an object. */
     private static String who(Revision revision) {
         Author author = revision.author();
         if (author != null) {

@@ -26,25 +26,25 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The kept revisions of a server in this process, for the console: what each one changed, when, and by whom. */
+/** Serves the console's timeline from the in-process server's retained revisions: what changed, when, and by whom. */
 public final class Timeline {
 
     private static final String ALL_KEYS = "/registry/";
     private static final int PAGE = 100;
     private static final int FIELDS = 4;
 
-    /** One request looks at so many revisions, in windows that grow. */
+    /** The size of the first revision window that a request scans. Later windows grow. */
     private static final int FIRST_WINDOW = 1_000;
 
     private static final int LAST_WINDOW = 64_000;
 
-    /** A revision without a known time has that of one so shortly before it. */
+    /** A revision without a timestamp inherits that of a revision at most this far before it. */
     private static final int NEARBY = 100;
 
-    /** Renewed every few seconds, so shown only when asked for by name. */
+    /** Leases are renewed every few seconds, so they are only shown on explicit request. */
     private static final String LEASES = "leases.coordination.k8s.io";
 
-    /** How the names of controllers, service accounts and bundled operators begin. */
+    /** The user name prefixes of controllers, service accounts and bundled operators. */
     private static final List<String> PROGRAMS = List.of("system:", "davit-");
 
     private static final String EVENTS = "events";
@@ -56,7 +56,7 @@ public final class Timeline {
     private final Map<Action, Boolean> allowed = new HashMap<>();
     private final ChangeLines lines = new ChangeLines(StandardCharsets.UTF_8);
 
-    /** For one request. */
+    /** Creates a timeline for a single request. */
     public Timeline(Registry registry) {
         this.registry = registry;
         this.store = registry.store();
@@ -66,16 +66,19 @@ public final class Timeline {
     }
 
     /**
-     * What is asked for; an empty part stands for all.
+     * The request's filter. Empty components match everything.
      *
-     * @param resource such as {@code deployments.apps}
-     * @param people whether to leave out what programs have written
+     * @param resource a qualified resource name, such as {@code deployments.apps}
+     * @param people whether to exclude writes by controllers and service accounts
      */
     private record Wanted(String namespace, String resource, String name, boolean people) {}
 
     private record Place(StoredResource stored, String resource, String namespace, String name) {}
 
-    /** The {@code oldest} and the {@code newest} revision that can be read, and the {@code time} of the one {@code at}, where it is known. */
+    /**
+     * Returns the {@code oldest} and {@code newest} readable revisions, and the {@code time} of revision {@code at} if
+     * known.
+     */
     public JsonNode revisions(Query query) {
         ObjectNode answer =
                 Json.object().put("oldest", store.compactedRevision() + 1).put("newest", store.revision());
@@ -89,8 +92,8 @@ public final class Timeline {
     }
 
     /**
-     * The changes after the revision {@code from} up to {@code to}, newest first, of objects that the caller may read. Where there may be older ones,
-     * {@code next} is the {@code to} of the next page.
+     * Returns the changes after revision {@code from} up to {@code to}, newest first, for objects that the caller may
+     * read. If there may be older changes, {@code next} is the {@code to} value for the next page.
      */
     public JsonNode changes(Query query, Caller caller) {
         Wanted wanted = new Wanted(
@@ -109,7 +112,7 @@ public final class Timeline {
         return to > from ? answer.put("next", to) : answer;
     }
 
-    /** Adds changes until the page is full, and returns the newest revision that was not looked at. */
+    /** Adds changes until the page is full, and returns the newest revision not yet scanned. */
     private long fill(ArrayNode items, Wanted wanted, Caller caller, long after, long upTo) {
         for (Written written :
                 KeyChanges.read(store, prefix(wanted), after, upTo).reversed()) {
@@ -132,7 +135,7 @@ public final class Timeline {
                 .orElse(ALL_KEYS);
     }
 
-    /** Null for a key of no resource that is served. */
+    /** Resolves a storage key, or returns null if it does not belong to a served resource. */
     private @Nullable Place place(String key) {
         Map.Entry<String, StoredResource> found = byPrefix.floorEntry(key);
         if (found == null || !key.startsWith(found.getKey())) {
@@ -164,7 +167,10 @@ public final class Timeline {
                 .isPresent();
     }
 
-    /** It takes the right that would show the same states by themselves: to get the one object, or to list them. */
+    /**
+     * Requires the permission needed to read the same data directly: {@code get} for a single object, otherwise {@code
+     * list}.
+     */
     private boolean mayRead(Caller caller, Wanted wanted, Place place) {
         Action action = new Action.OnResource(
                 wanted.name().isEmpty() ? "list" : "get",
@@ -211,7 +217,7 @@ public final class Timeline {
         item.put("user", write.user()).put("time", write.time().toString());
     }
 
-    /** A graceful deletion is two writes: the one that asks for it tells who wanted it. */
+    /** A graceful deletion takes two writes, and the first one identifies who requested it. */
     private static String verb(Written written, @Nullable ObjectNode before, @Nullable ObjectNode after) {
         if (written.created() || written.deleted()) {
             return written.created() ? "created" : "deleted";
@@ -223,7 +229,7 @@ public final class Timeline {
         return begins ? "terminating" : "changed";
     }
 
-    /** Null when it is no longer kept, or cannot be decrypted. */
+    /** Returns the object at a revision, or null if it was compacted or cannot be decrypted. */
     private static @Nullable ObjectNode state(Place place, String key, long revision) {
         try {
             return place.stored()

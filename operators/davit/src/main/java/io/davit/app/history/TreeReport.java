@@ -11,7 +11,10 @@ import java.util.Locale;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** For programs: one document with everything, values in full. A field that was not there, or is no longer, has no {@code old} or {@code new}. */
+/**
+ * Renders a history as one JSON or YAML document with untruncated values. Added fields have no {@code old}, and removed
+ * fields have no {@code new}.
+ */
 final class TreeReport implements Report {
 
     private final ObjectNode root = Json.object();

@@ -1,4 +1,4 @@
-/** What became of one object over time, read from an API server that can show the past. */
+/** Reads an object's change history from an API server that can serve past revisions. */
 @NullMarked
 package io.davit.app.history;
 

@@ -30,10 +30,10 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code davit hpa}: why an autoscaler decides as it does, and what it would do with another spec. */
+/** {@code davit hpa}: explains an autoscaler's decisions and simulates spec changes. */
 @Command(
         name = "hpa",
-        description = "Explains what HorizontalPodAutoscalers decide, and tries changes of them.",
+        description = "Explains HorizontalPodAutoscaler decisions and simulates spec changes.",
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "(explain | replay)")
 public final class HpaCommand implements Runnable {
@@ -41,7 +41,7 @@ public final class HpaCommand implements Runnable {
     @Spec
     private CommandSpec spec;
 
-    /** Which autoscaler is meant. */
+    /** The arguments that identify the autoscaler. */
     static final class Named {
 
         @Parameters(paramLabel = "NAME", description = "The HorizontalPodAutoscaler's name.")
@@ -56,13 +56,13 @@ public final class HpaCommand implements Runnable {
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "say what to do: explain or replay");
+        throw new ParameterException(spec.commandLine(), "missing subcommand: explain or replay");
     }
 
     @Command(
             name = "explain",
-            description = "Shows what it decides now: each metric with the pods that count, and each limit, in order."
-                    + " Nothing is changed.",
+            description =
+                    "Explains the current scaling decision: each metric with the pods it counts, then each limit in order (read-only).",
             footer = {"", "For example: davit hpa explain web -n shop"},
             mixinStandardHelpOptions = true)
     void explain(@Mixin Named named) {
@@ -71,8 +71,7 @@ public final class HpaCommand implements Runnable {
 
     @Command(
             name = "replay",
-            description =
-                    "Shows how its replicas follow a load, and how they would with another spec. Nothing is changed.",
+            description = "Simulates the replica count under a load, with the current and a modified spec (read-only).",
             footer = {
                 "",
                 "For example: davit hpa replay web --set behavior.scaleDown.stabilizationWindowSeconds=60",
@@ -81,24 +80,21 @@ public final class HpaCommand implements Runnable {
             mixinStandardHelpOptions = true)
     void replay(
             @Mixin Named named,
-            @Option(
-                            names = "--set",
-                            paramLabel = "FIELD=VALUE",
-                            description = "A field of the spec to change; repeatable.")
+            @Option(names = "--set", paramLabel = "FIELD=VALUE", description = "A spec field to override; repeatable.")
                     @Nullable
                     List<String> changes,
             @Option(
                             names = "--load",
                             paramLabel = "LOAD",
-                            description = "steps, spike, daily, or a CSV file with a time, or seconds, and the load of"
-                                    + " each metric (default: what it has recorded).")
+                            description =
+                                    "steps, spike, daily, or a CSV file with a timestamp or seconds column and one column per metric (default: the recorded load).")
                     @Nullable
                     String load,
             @Option(
                             names = {"-o", "--output"},
                             paramLabel = "FORMAT",
                             defaultValue = "text",
-                            description = "text or svg (default: text).")
+                            description = "Output format: text or svg (default: text).")
                     String output) {
         if (!List.of("text", "svg").contains(output)) {
             throw new ParameterException(spec.commandLine(), "-o must be text or svg, not " + output);
@@ -127,7 +123,7 @@ public final class HpaCommand implements Runnable {
             if (!answer.ok()) {
                 throw new Problem(
                         answer.code() == 404
-                                ? "there is no HorizontalPodAutoscaler \"%s\" in the namespace %s: name another with -n, or see kubectl get hpa -A"
+                                ? "HorizontalPodAutoscaler \"%s\" not found in namespace %s: specify another namespace with -n, or see kubectl get hpa -A"
                                         .formatted(named.name, namespace)
                                 : answer.message());
             }

@@ -17,8 +17,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rewrites the libraries in a directory, when Davit is built, so that the AOT cache can keep their classes. It keeps none of a signed jar, and none that is
- * older than Java 6. Nothing asks who signed: what is built in was checked when it was fetched.
+ * Rewrites library jars at build time so that the AOT cache can store their classes. The cache skips signed jars and
+ * class files older than Java 6. Removing signatures is safe, because dependencies are verified when downloaded and
+ * nothing checks their signers.
  */
 final class CacheableJars {
 
@@ -28,7 +29,7 @@ final class CacheableJars {
 
     private CacheableJars() {}
 
-    /** The only argument is the directory. It runs without any library, which it may be rewriting. */
+    /** Takes the directory as its only argument. Uses no libraries, because it may be rewriting them. */
     public static void main(String... arguments) throws IOException {
         List<Path> jars;
         try (Stream<Path> files = Files.list(Path.of(arguments[0]))) {
@@ -48,7 +49,8 @@ final class CacheableJars {
             }
             try (OutputStream out = Files.newOutputStream(rewritten);
                     JarOutputStream copy = new JarOutputStream(out)) {
-                // written here, since the stream would give it the time of the day, and no two builds would be equal
+                // written explicitly, because the stream would stamp it with the current time and break reproducible
+                // builds
                 JarEntry manifest = new JarEntry(JarFile.MANIFEST_NAME);
                 manifest.setTimeLocal(TIME);
                 copy.putNextEntry(manifest);
@@ -74,7 +76,7 @@ final class CacheableJars {
                 && SIGNATURES.stream().anyMatch(name::endsWith);
     }
 
-    /** What a manifest says of the jar as a whole. */
+    /** Returns the manifest's main attributes, without the per-entry digests. */
     private static Manifest withoutDigests(@Nullable Manifest signed) {
         Manifest plain = new Manifest();
         if (signed != null) {

@@ -10,13 +10,14 @@ import javax.management.NotificationEmitter;
 import javax.management.openmbean.CompositeData;
 
 /**
- * Notices that the JVM does little but clean a full heap. It would answer nobody for minutes before it runs out of memory.
+ * Detects GC thrashing on a full heap. The JVM would otherwise be unresponsive for minutes before it throws an
+ * OutOfMemoryError.
  *
- * <p>It looks only after collections, so it costs nothing while there are none.
+ * <p>It runs only on GC notifications, so it costs nothing between collections.
  */
 public final class FullHeap {
 
-    /** How long it may go on, in milliseconds. */
+    /** How long thrashing is tolerated, in milliseconds. */
     static final long MOST = 10_000;
 
     private static final double FULL = 0.9;
@@ -26,12 +27,14 @@ public final class FullHeap {
     private long began = -1;
     private long stopped;
 
-    /** @param end is told what is wrong */
+    /**
+     * @param end receives the error message
+     */
     public FullHeap(Consumer<String> end) {
         this.end = end;
     }
 
-    /** Watches this JVM's collectors. */
+    /** Subscribes to this JVM's GC notifications. */
     public void watch() {
         for (GarbageCollectorMXBean collector : ManagementFactory.getGarbageCollectorMXBeans()) {
             if (collector instanceof NotificationEmitter emitter) {
@@ -50,10 +53,10 @@ public final class FullHeap {
     }
 
     /**
-     * Takes note of a collection.
+     * Records a garbage collection.
      *
-     * @param start in milliseconds, as the end
-     * @param used the share of the heap that was in use afterwards
+     * @param start the start time in milliseconds, like {@code finish}
+     * @param used the fraction of the heap in use afterwards
      */
     synchronized void collected(long start, long finish, double used) {
         if (used < FULL) {
@@ -72,7 +75,7 @@ public final class FullHeap {
         began = -1;
         if (stopped >= BUSY * lasted) {
             end.accept("the heap of " + (Runtime.getRuntime().maxMemory() >> 20) + " MB is full: for " + lasted / 1000
-                    + " s, cleaning it took " + 100 * stopped / lasted + " % of the time");
+                    + " s, garbage collection took " + 100 * stopped / lasted + " % of the time");
         }
     }
 }

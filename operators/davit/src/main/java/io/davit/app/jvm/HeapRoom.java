@@ -3,8 +3,8 @@ package io.davit.app.jvm;
 import com.sun.management.HotSpotDiagnosticMXBean;
 
 /**
- * How much of the heap is kept free. G1 knows only percentages, which leave a small heap no room for its young generation: a busy server would then be
- * a third slower.
+ * Controls how much of the heap is kept free. G1 only supports percentages, which leave a small heap too little space
+ * for the young generation and slow a busy server by a third.
  */
 final class HeapRoom {
 
@@ -12,10 +12,13 @@ final class HeapRoom {
     private static final String MOST_FREE = "MaxHeapFreeRatio";
     private static final int TIGHT = 10;
 
-    /** The free percentage at which a heap keeps its size. It leaves 5 % for old garbage before marking starts at 80 %. */
+    /**
+     * The free percentage at which the heap keeps its size. It leaves 5% for old-generation garbage before marking
+     * starts at 80%.
+     */
     private static final int AMPLE = 25;
 
-    /** The bytes that are free at least during work. */
+    /** The minimum number of free bytes under load. */
     private static final int ROOM = 96 << 20;
 
     private static final int REGION = 1 << 20;
@@ -24,7 +27,7 @@ final class HeapRoom {
     private final int least;
     private final int most;
 
-    /** The last size at which the heap was seen with ample room. */
+    /** The last heap size that had enough free space. */
     private long ampleSize;
 
     HeapRoom(HotSpotDiagnosticMXBean jvm) {
@@ -33,12 +36,14 @@ final class HeapRoom {
         this.most = Integer.parseInt(jvm.getVMOption(MOST_FREE).getValue());
     }
 
-    /** The next collections leave hardly any room. Under load that would have G1 look for garbage all the time. */
+    /**
+     * Makes the next collections shrink the heap as far as possible. Under load, this would keep G1 marking constantly.
+     */
     void tight() {
         keepFree(TIGHT, TIGHT);
     }
 
-    /** For light work. */
+    /** Restores the settings for light load. */
     void usual() {
         keepFree(leastNow(), most);
     }
@@ -54,8 +59,8 @@ final class HeapRoom {
     }
 
     /**
-     * G1 sizes the heap before it has removed old garbage, so each marking cycle would make it a little larger. A size that has had ample room
-     * is kept until it is nearly full.
+     * G1 resizes the heap before it reclaims old-generation garbage, so every marking cycle would grow it slightly. A
+     * size that once had enough free space is kept until it is nearly full.
      */
     private int leastNow() {
         Runtime runtime = Runtime.getRuntime();
@@ -66,13 +71,16 @@ final class HeapRoom {
         return size == ampleSize ? Math.min(TIGHT, least) : least;
     }
 
-    /** The percentages apply only after a marking cycle, which may never come. Arrays of half a region make the heap grow at once. */
+    /**
+     * Grows the heap immediately by allocating humongous arrays. The free ratios only apply after a marking cycle,
+     * which may never run.
+     */
     private static void grow() {
         var _ = new byte[ROOM / REGION][REGION / 2];
     }
 
     private void keepFree(int leastPercent, int mostPercent) {
-        jvm.setVMOption(LEAST_FREE, "0"); // it must never be greater than the other
+        jvm.setVMOption(LEAST_FREE, "0"); // the minimum free ratio must never exceed the maximum
         jvm.setVMOption(MOST_FREE, Integer.toString(mostPercent));
         jvm.setVMOption(LEAST_FREE, Integer.toString(leastPercent));
     }

@@ -7,8 +7,9 @@ import java.lang.management.ManagementFactory;
 import java.time.Duration;
 
 /**
- * Has G1 collect when the process has become idle, so that memory goes back to the system. Each collection takes processor time, so there are a few
- * after the start and after other work, and none while nothing happens. It also tells {@link HeapRoom} how busy the process is.
+ * Triggers G1 collections when the process goes idle, to return memory to the operating system. Collections cost CPU,
+ * so only a few run after startup or a burst of work, and none while the process stays idle. Also reports the load to
+ * {@link HeapRoom}.
  */
 public final class IdleCollections {
 
@@ -18,12 +19,12 @@ public final class IdleCollections {
     private static final Duration START = Duration.ofSeconds(6);
     private static final Duration BETWEEN_CHECKS = Duration.ofSeconds(1);
 
-    /** After so many checks without work, there has been time to collect. */
+    /** The number of idle checks after which the collections have had time to run. */
     private static final int CHECKS = 45;
 
     private static final int CHECKS_AFTER_START = 6;
 
-    /** Allocating more bytes than this in so many checks is work. */
+    /** Allocating more than this many bytes within that many checks counts as work. */
     private static final long WORK = 32 << 20;
 
     /* By the bytes allocated since the last check, the process is busy, quiet, or in between. */
@@ -67,7 +68,7 @@ public final class IdleCollections {
                 room.tight();
                 long own = threads.getCurrentThreadAllocatedBytes();
                 garbage.remove();
-                // What that allocates is no work.
+                // This thread's own allocations do not count as work.
                 own = threads.getCurrentThreadAllocatedBytes() - own;
                 allocated += own;
                 checked += own;

@@ -8,12 +8,15 @@ import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** For packages of one platform: unpacks RocksDB's library for this one, and takes those of all platforms, 90 MB, out of its jar. */
+/**
+ * Prepares a single-platform package: extracts RocksDB's native library for this platform, and removes the libraries
+ * for all platforms (90 MB) from its jar.
+ */
 final class NativeLibraries {
 
     private NativeLibraries() {}
 
-    /** The arguments are the directory of the jars, and the one for the library. */
+    /** Takes two arguments: the jar directory, and the output directory for the native library. */
     public static void main(String... arguments) throws IOException {
         NativeLibrary.unpackInto(Path.of(arguments[1]));
         try (DirectoryStream<Path> jars = Files.newDirectoryStream(Path.of(arguments[0]), "rocksdbjni-*.jar")) {

@@ -15,7 +15,7 @@ import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import org.jspecify.annotations.Nullable;
 
-/** The classes of a library from before Java 6, whose files have no stack maps yet. */
+/** Upgrades a library's class files from before Java 6, which have no stack map frames. */
 final class OldClasses {
 
     private final JarFile jar;
@@ -44,7 +44,7 @@ final class OldClasses {
         }
     }
 
-    /** The content of an entry; that of an old class as a compiler for Java 6 would have written it. */
+    /** Returns an entry's content, upgraded to the Java 6 format if it is an older class file. */
     byte[] renewed(JarEntry entry) throws IOException {
         try (InputStream in = jar.getInputStream(entry)) {
             byte[] content = in.readAllBytes();

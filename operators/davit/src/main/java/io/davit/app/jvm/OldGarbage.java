@@ -4,8 +4,8 @@ import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 
 /**
- * Has G1 remove the garbage that lies between old objects. It does so only in the young collections that follow a marking cycle, and an idle process has
- * none. {@code System.gc()} would stop a large heap for seconds.
+ * Triggers G1 mixed collections to reclaim old-generation garbage. They only run in the young collections after a
+ * marking cycle, which an idle process never has. {@code System.gc()} would pause a large heap for seconds.
  */
 final class OldGarbage {
 
@@ -13,7 +13,7 @@ final class OldGarbage {
     private static final String YOUNG = "G1 Young Generation";
     private static final String OLD_POOL = "G1 Old Gen";
 
-    /** A marking cycle stops the process twice. */
+    /** A marking cycle has two pauses. */
     private static final int STOPS_PER_MARKING = 2;
 
     private static final int ARRAY_SIZE = 64 * 1024;
@@ -24,19 +24,22 @@ final class OldGarbage {
     @SuppressWarnings("UnusedVariable") // keeps the compiler from removing the allocation
     private byte[] allocated = {};
 
-    /** Notes work, which leaves garbage. */
+    /** Records that work has produced garbage. */
     void worked() {
         markingStopsAtWork = count(MARKING);
         due = true;
     }
 
-    /** Causes those collections, once after work, when a marking cycle has ended since. Does nothing with another collector than G1. */
+    /**
+     * Triggers the mixed collections once after work, as soon as a marking cycle has completed. Does nothing unless the
+     * collector is G1.
+     */
     void remove() {
         if (!due || count(MARKING) < markingStopsAtWork + STOPS_PER_MARKING) {
             return;
         }
         due = false;
-        collectYoung(); // the first one only prepares the others
+        collectYoung(); // the first collection only prepares the mixed ones
         long before;
         do {
             before = oldBytes();

@@ -5,7 +5,10 @@ import java.security.GeneralSecurityException;
 import java.security.KeyPairGenerator;
 import javax.net.ssl.SSLContext;
 
-/** Sets up, on another processor, what a server needs early and a JVM does only once. Nothing here logs: how much is logged is not known yet. */
+/**
+ * Runs one-time JVM initialization on another thread to speed up server startup. Must not log, because the log level is
+ * not set yet.
+ */
 public final class Preload {
 
     private Preload() {}
@@ -15,7 +18,7 @@ public final class Preload {
     }
 
     private static void run() {
-        // The first search for a resource opens every jar.
+        // The first resource lookup opens every jar.
         var _ = Preload.class.getResource("/logback-test.xml");
         Json.parse("{}");
         try {
@@ -25,7 +28,7 @@ public final class Preload {
             var _ = curve.generateKeyPair();
             var _ = SSLContext.getInstance("TLS");
         } catch (GeneralSecurityException e) {
-            // Whoever needs it fails with a better message.
+            // The code that needs it will fail with a better message.
         }
     }
 }

@@ -11,10 +11,10 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Commands that start another process like this one: the same JVM, flags and classes. */
+/** Builds command lines for child processes that use the same JVM, flags and class path as this one. */
 public final class ThisJvm {
 
-    /** What starts classes out of the one jar that has all libraries inside. */
+    /** The launcher that runs a main class from the executable jar. */
     private static final String LAUNCHER = "org.springframework.boot.loader.launch.PropertiesLauncher";
 
     private static final String MAIN = "-Dloader.main=";
@@ -28,7 +28,7 @@ public final class ThisJvm {
         return withFlags(command(DAVIT));
     }
 
-    /** Further flags of the JVM go in after the first word. */
+    /** Returns the command that runs a main class. Insert additional JVM flags after the first element. */
     public static List<String> running(Class<?> main) {
         return withFlags(plainlyRunning(main));
     }
@@ -42,7 +42,7 @@ public final class ThisJvm {
         return command;
     }
 
-    /** Without this JVM's flags, for a small program. */
+    /** Like {@link #running}, but without this JVM's flags. For small programs. */
     public static List<String> plainlyRunning(Class<?> main) {
         return command(main.getName());
     }
@@ -55,7 +55,7 @@ public final class ThisJvm {
         return command;
     }
 
-    /** When the first file of the class path was written. */
+    /** Returns the modification time of the first class path entry. */
     public static FileTime built() throws IOException {
         return Files.getLastModifiedTime(Path.of(classPath().split(File.pathSeparator, 2)[0]));
     }

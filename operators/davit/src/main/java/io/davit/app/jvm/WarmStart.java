@@ -21,7 +21,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** Starts API layers in this JVM, as tests do one after the other. */
+/** Starts API servers in this JVM one after another, as a test suite does. */
 public final class WarmStart {
 
     private static final int WARM_UP = 5;
@@ -36,7 +36,7 @@ public final class WarmStart {
 
     private WarmStart() {}
 
-    /** The median time from nothing to the first answer, in seconds. */
+    /** Returns the median time from start to first response, in seconds. */
     public static double median(int starts) throws IOException, InterruptedException {
         double[] seconds = new double[starts];
         for (int i = -WARM_UP; i < starts; i++) {
@@ -49,7 +49,7 @@ public final class WarmStart {
         return seconds[starts / 2];
     }
 
-    /** Does what tests do, so that the JVM has compiled it when the first one comes. */
+    /** Warms up the JIT compiler with the operations that tests perform. */
     public static void rehearse() throws IOException, InterruptedException {
         Keyring keyring = keyring();
         long end = System.nanoTime() + LONGEST_REHEARSING.toNanos();
@@ -90,8 +90,7 @@ public final class WarmStart {
     private static void send(HttpClient client, HttpRequest.Builder request) throws IOException, InterruptedException {
         HttpResponse<String> answer = client.send(request.build(), BodyHandlers.ofString());
         if (answer.statusCode() >= 300) {
-            throw new Problem(
-                    "an API layer started and answered " + answer.uri().getPath() + " with " + answer.body());
+            throw new Problem("unexpected warm-up response to " + answer.uri().getPath() + ": " + answer.body());
         }
     }
 }

@@ -7,7 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import org.reactivestreams.Subscription;
 import reactor.core.publisher.BaseSubscriber;
 
-/** Gives the body of an answer to its consumer, one piece each time that it asks. */
+/** Delivers a response body to its consumer, one chunk per request. */
 final class LocalBody extends BaseSubscriber<byte[]> implements AsyncBody {
 
     private final Consumer<List<ByteBuffer>> consumer;

@@ -26,7 +26,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
 
-/** Hands requests to the server in this process. WebSockets, streamed uploads and what the server passes on to others go over the network. */
+/**
+ * Dispatches requests directly to the in-process server. WebSockets, streamed uploads and proxied requests use the
+ * network.
+ */
 final class LocalClient extends StandardHttpClient<LocalClient, LocalClients, LocalClients.Builder> {
 
     private static final byte[] EMPTY = {};
@@ -34,7 +37,7 @@ final class LocalClient extends StandardHttpClient<LocalClient, LocalClients, Lo
     private final LocalCalls server;
     private final Network network;
 
-    /** Bodies that have not ended, such as watches. */
+    /** Response bodies that are still open, such as watches. */
     private final Set<AsyncBody> open;
 
     LocalClient(LocalClients.Builder builder, LocalCalls server, Network network) {
@@ -44,7 +47,7 @@ final class LocalClient extends StandardHttpClient<LocalClient, LocalClients, Lo
         this.open = ConcurrentHashMap.newKeySet();
     }
 
-    /** A client with other interceptors, which ends with the one that it is derived from. */
+    /** Creates a derived client with different interceptors. It is closed together with {@code origin}. */
     LocalClient(LocalClients.Builder builder, LocalClient origin) {
         super(builder, origin.closed);
         this.server = origin.server;
@@ -86,7 +89,7 @@ final class LocalClient extends StandardHttpClient<LocalClient, LocalClients, Lo
         return response;
     }
 
-    /** Null for a stream. */
+    /** Returns the request body, or null if it is streamed. */
     private static byte @Nullable [] body(StandardHttpRequest request) {
         return switch (request.body()) {
             case null -> EMPTY;

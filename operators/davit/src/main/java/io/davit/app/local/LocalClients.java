@@ -5,13 +5,18 @@ import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.http.HttpClient;
 import io.fabric8.kubernetes.client.http.StandardHttpClientBuilder;
 
-/** Makes HTTP clients that call the server directly. fabric8's interceptors, timeouts and retries work as with any other. */
+/**
+ * Creates HTTP clients that call the in-process server directly. fabric8's interceptors, timeouts and retries work as
+ * usual.
+ */
 public final class LocalClients implements HttpClient.Factory {
 
     private final LocalCalls server;
     private final Config config;
 
-    /** @param config reaches the same server over HTTPS, for requests that need a connection */
+    /**
+     * @param config the HTTPS configuration for the same server, used by requests that need a connection
+     */
     public LocalClients(LocalCalls server, Config config) {
         this.server = server;
         this.config = config;

@@ -6,7 +6,7 @@ import io.fabric8.kubernetes.client.http.HttpClient;
 import io.fabric8.kubernetes.client.http.StandardHttpClient;
 import org.jspecify.annotations.Nullable;
 
-/** The client for requests that need a connection. It is made at the first of them, since it costs threads and memory. */
+/** The HTTP client for requests that need a real connection. Created lazily, because it costs threads and memory. */
 final class Network implements AutoCloseable {
 
     private final Config config;

@@ -1,4 +1,4 @@
-/** fabric8's HTTP client for a server in the same process. */
+/** A fabric8 HTTP client for an in-process server. */
 @NullMarked
 package io.davit.app.local;
 

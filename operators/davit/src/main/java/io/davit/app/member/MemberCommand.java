@@ -20,16 +20,16 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code davit member}: the servers of a cluster that keeps its objects on an etcd of its own. */
+/** {@code davit member}: manages the servers of a cluster with stacked etcd. */
 @Command(
         name = "member",
-        description = "Shows the members of a cluster, lets others join, and removes them.",
-        footer = {"", "The server of the data directory has to run."},
+        description = "Lists, adds and removes the members of a cluster.",
+        footer = {"", "The server that uses the data directory must be running."},
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "list|add|remove")
 public final class MemberCommand implements Runnable {
 
-    private static final String DATA = "As for davit up (default: .davit).";
+    private static final String DATA = "The data directory (default: .davit).";
     private static final String USUAL = ".davit";
 
     @Spec
@@ -37,16 +37,16 @@ public final class MemberCommand implements Runnable {
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "say what to do: list, add or remove");
+        throw new ParameterException(spec.commandLine(), "missing subcommand: list, add or remove");
     }
 
-    @Command(name = "list", description = "Shows who belongs to the cluster.", mixinStandardHelpOptions = true)
+    @Command(name = "list", description = "Lists the cluster's members.", mixinStandardHelpOptions = true)
     void list(@Option(names = "--data", paramLabel = "DIR", description = DATA, defaultValue = USUAL) Path data) {
         Logging.verbosity(0);
         MemberDirectory directory = new MemberDirectory(data);
         List<Belonging> all = members(directory);
         List<List<String>> rows = new ArrayList<>(List.of(List.of("NAME", "STATUS", "ADDRESS")));
-        rows.addAll(all.parallelStream() // each of them may take its time not to answer
+        rows.addAll(all.parallelStream() // in parallel, because each unreachable member takes a full timeout
                 .map(each -> List.of(
                         shown(each), status(directory, each), each.peer().getRawAuthority()))
                 .toList());
@@ -65,14 +65,14 @@ public final class MemberCommand implements Runnable {
 
     @Command(
             name = "add",
-            description = "Prints the line by which another machine joins, and ends the last one.",
+            description = "Prints a join command for another machine, invalidating the previous one.",
             mixinStandardHelpOptions = true)
     void add(
             @Option(names = "--data", paramLabel = "DIR", description = DATA, defaultValue = USUAL) Path data,
             @Option(
                             names = "--kubeconfig",
                             paramLabel = "FILE",
-                            description = "The administrator's kubeconfig (default: kubeconfig in the data directory).")
+                            description = "The admin kubeconfig (default: kubeconfig in the data directory).")
                     @Nullable
                     Path kubeconfig) {
         Logging.verbosity(0);
@@ -82,11 +82,10 @@ public final class MemberCommand implements Runnable {
 
     @Command(
             name = "remove",
-            description =
-                    "Takes a member out of the cluster, for good: it can only join anew, with an empty data directory.",
+            description = "Removes a member permanently. It can only rejoin with an empty data directory.",
             mixinStandardHelpOptions = true)
     void remove(
-            @Parameters(paramLabel = "NAME", description = "As davit member list shows it.") String name,
+            @Parameters(paramLabel = "NAME", description = "A name from davit member list.") String name,
             @Option(names = "--data", paramLabel = "DIR", description = DATA, defaultValue = USUAL) Path data) {
         Logging.verbosity(0);
         try (Membership membership = new MemberDirectory(data).membership()) {
@@ -94,13 +93,13 @@ public final class MemberCommand implements Runnable {
             Belonging gone = all.stream()
                     .filter(each -> shown(each).equals(name))
                     .findFirst()
-                    .orElseThrow(() -> new Problem("the cluster has no member \"" + name + "\", but "
+                    .orElseThrow(() -> new Problem("the cluster has no member \"" + name + "\"; members: "
                             + all.stream().map(MemberCommand::shown).collect(Collectors.joining(", "))));
             if (all.size() == 1) {
-                throw new Problem(name + " is the only member: to end the cluster, stop it");
+                throw new Problem(name + " is the only member and cannot be removed: stop it to shut down the cluster");
             }
             membership.remove(gone.id());
-            say(name + " no longer belongs to the cluster");
+            say(name + " was removed from the cluster");
         }
     }
 
@@ -110,7 +109,7 @@ public final class MemberCommand implements Runnable {
         }
     }
 
-    /** One that has never started has told nobody its name. */
+    /** Returns the display name. A member that has never started has no name yet. */
     private static String shown(Belonging member) {
         return member.hasStarted() ? member.name() : Long.toHexString(member.id());
     }

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** The options of a node that runs containers. They are named as kubelet's. */
+/** The options of a node that runs containers, named after the kubelet's flags. */
 public final class AgentFlags {
 
     public static final int KUBELET_PORT = 10_250;
@@ -31,16 +31,19 @@ public final class AgentFlags {
     @Option(
             names = "--node-ip",
             paramLabel = "IP",
-            description = "The node's IPv4 address (default: that of the interface with the default route).")
+            description = "The node's IPv4 address (default: the address of the default route's interface).")
     private @Nullable String address;
 
-    @Option(names = "--max-pods", paramLabel = "NUMBER", description = "How many pods the node takes (default: 110).")
+    @Option(
+            names = "--max-pods",
+            paramLabel = "NUMBER",
+            description = "The maximum number of pods on the node (default: 110).")
     private int maxPods = 110;
 
     @Option(
             names = "--resolv-conf",
             paramLabel = "FILE",
-            description = "Names the DNS servers for names outside the cluster (default: /etc/resolv.conf).")
+            description = "The resolver configuration for names outside the cluster (default: /etc/resolv.conf).")
     private @Nullable Path resolvConf;
 
     @Option(
@@ -49,17 +52,17 @@ public final class AgentFlags {
             description = "A directory of static pods (default: none).")
     private @Nullable Path staticPods;
 
-    @Option(names = "--cgroup-root", paramLabel = "PATH", description = "The cgroup that holds kubepods (default: /).")
+    @Option(names = "--cgroup-root", paramLabel = "PATH", description = "The parent cgroup of kubepods (default: /).")
     private String cgroupRoot = "/";
 
     @Option(
             names = "--eviction-hard",
             paramLabel = "THRESHOLDS",
             description =
-                    "When pods are evicted; empty for never (default: memory.available<100Mi,nodefs.available<10%%).")
+                    "Hard eviction thresholds; empty disables eviction (default: memory.available<100Mi,nodefs.available<10%%).")
     private String eviction = Thresholds.USUAL;
 
-    /** Of the node whose data directory this is. */
+    /** Returns the node's directory within a data directory. */
     static Path directory(Path data) {
         Path absolute = data.toAbsolutePath().normalize();
         try {
@@ -70,17 +73,17 @@ public final class AgentFlags {
     }
 
     /**
-     * Checks the options, then the machine.
+     * Validates the options, then runs the preflight checks.
      *
-     * @param advertised the node's address unless {@code --node-ip} names one; may be empty
-     * @param local whether the API server listens on this machine's loopback only, so that the agent can too
+     * @param advertised the node's address unless {@code --node-ip} is set; may be empty
+     * @param local whether the API server listens on loopback only, so that the agent can too
      */
     public NodeSettings read(Path data, String advertised, boolean local) {
         if (maxPods < 1 || maxPods > 250) {
             throw new Problem("--max-pods must be between 1 and 250, not " + maxPods);
         }
         if (staticPods != null && !Files.isDirectory(staticPods)) {
-            throw new Problem("--pod-manifest-path " + staticPods + " is no directory");
+            throw new Problem("--pod-manifest-path " + staticPods + " is not a directory");
         }
         if (resolvConf != null && (!Files.isReadable(resolvConf) || Files.isDirectory(resolvConf))) {
             throw new Problem("--resolv-conf " + resolvConf + " cannot be read");
@@ -128,7 +131,7 @@ public final class AgentFlags {
                     .filter(AgentFlags::isOwn)
                     .or(Host::address)
                     .orElseThrow(
-                            () -> new Problem("this machine has no IPv4 address but loopback, and a node needs one"));
+                            () -> new Problem("a node needs a non-loopback IPv4 address, and this machine has none"));
         }
         if (!isOwn(address)) {
             throw new Problem(

@@ -14,7 +14,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code davit image}: the images of this machine's container runtime. */
+/** {@code davit image}: manages images in this machine's container runtime. */
 @Command(
         name = "image",
         description = "Loads container images into this machine's runtime.",
@@ -27,34 +27,33 @@ public final class ImageCommand implements Runnable {
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "say what to do: load");
+        throw new ParameterException(spec.commandLine(), "missing subcommand: load");
     }
 
     @Command(
             name = "load",
-            description = "Makes the images of a file known to containerd. Needs root.",
+            description = "Imports images from an archive into containerd. Requires root.",
             mixinStandardHelpOptions = true)
     void load(
             @Parameters(
                             paramLabel = "FILE",
                             arity = "1..*",
                             description =
-                                    "A tar of docker save or of an OCI layout, gzipped or not, or an OCI layout's directory.")
+                                    "A docker save or OCI layout tar archive, optionally gzipped, or an OCI layout directory.")
                     List<Path> files,
             @Option(
                             names = "--name",
                             paramLabel = "IMAGE",
-                            description = "A name for the image, if the file has none or another is wanted.",
+                            description = "The name to give the image (default: the name in the archive).",
                             defaultValue = "")
                     String name,
             @Mixin RuntimeEndpoint endpoint) {
         Logging.verbosity(0);
         if (!name.isEmpty() && files.size() > 1) {
-            throw new Problem("--name needs one file, not " + files.size());
+            throw new Problem("--name requires exactly one file, not " + files.size());
         }
         if (!name.isEmpty() && !name.matches("([\\w.-]+(:\\d+)?/)?[a-z0-9][a-z0-9._/-]*(:\\w[\\w.-]{0,127})?")) {
-            throw new Problem(
-                    "--name must be an image's name in lower case, such as shop/web:1.2, not \"" + name + "\"");
+            throw new Problem("--name must be a lowercase image name, such as shop/web:1.2, not \"" + name + "\"");
         }
         PrintWriter out = spec.commandLine().getOut();
         for (Path file : files) {

@@ -40,7 +40,7 @@ public record JoinToken(String bearer, String authorityHash) {
         Matcher parts = FORM.matcher(text.strip());
         if (!parts.matches()) {
             throw new NodeException(
-                    "--token must be the whole token that ./davit node token prints: ID.SECRET@sha256:HASH");
+                    "--token must be the full token that ./davit node token prints: ID.SECRET@sha256:HASH");
         }
         return new JoinToken(parts.group(1), parts.group(2));
     }
@@ -64,7 +64,7 @@ public record JoinToken(String bearer, String authorityHash) {
                         "auth-extra-groups",
                         NodeRights.JOINING,
                         "description",
-                        "lets nodes join: davit node join")
+                        "bootstrap token for nodes: davit node join")
                 .forEach((key, value) -> data.put(key, Base64.getEncoder().encodeToString(value.getBytes(UTF_8))));
         try (Api api = new Api(administrator)) {
             NodeRights.grantToNodes(api);
@@ -90,8 +90,7 @@ public record JoinToken(String bearer, String authorityHash) {
                     .toList();
             return new Access(server, authority, false, null, bearer, "default");
         } catch (SSLException e) {
-            throw new NodeException(
-                    server + " is not of the cluster that the token is for, so the token was not sent", e);
+            throw new NodeException(server + " does not match the token's CA hash, so the token was not sent", e);
         } catch (IOException e) {
             throw NodeException.of("cannot reach " + server, e);
         }

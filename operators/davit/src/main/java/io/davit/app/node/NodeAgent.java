@@ -18,7 +18,7 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs the agent of this machine, and starts it anew with a renewed certificate. Pods are not affected by that. */
+/** Runs this machine's node agent, and restarts it when its certificate is renewed. Restarts do not affect pods. */
 public final class NodeAgent {
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeAgent.class);
@@ -29,14 +29,16 @@ public final class NodeAgent {
     private final NodeIdentity identity;
     private final Runnable ready;
 
-    /** @param ready is run whenever the node has become ready */
+    /**
+     * @param ready called whenever the node becomes ready
+     */
     public NodeAgent(NodeSettings settings, NodeIdentity identity, Runnable ready) {
         this.settings = settings;
         this.identity = identity;
         this.ready = ready;
     }
 
-    /** Until the thread is interrupted. It waits for an API server or a runtime that is away. */
+    /** Runs until the thread is interrupted, waiting whenever the API server or the runtime is unavailable. */
     public void run(Kubeconfig first) throws InterruptedException {
         Kubeconfig current = first;
         while (true) {
@@ -54,7 +56,7 @@ public final class NodeAgent {
                     return next;
                 }
             } catch (NodeException | ClientException e) {
-                LOG.warn("The node's certificate was not renewed: {}", e.getMessage());
+                LOG.warn("Cannot renew the node certificate: {}", e.getMessage());
             }
             Thread.sleep(RENEWAL_CHECK);
         }
@@ -76,7 +78,7 @@ public final class NodeAgent {
             } catch (RuntimeException e) {
                 if (!told.equals(e.toString()) && !Thread.currentThread().isInterrupted()) {
                     told = e.toString();
-                    LOG.warn("The node's agent cannot start, and keeps trying: {}", e.getMessage());
+                    LOG.warn("Cannot start the node agent, retrying: {}", e.getMessage());
                 }
                 Thread.sleep(RETRY);
             }

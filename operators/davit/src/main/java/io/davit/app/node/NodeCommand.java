@@ -27,16 +27,16 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** {@code davit node}: machines that run containers. */
+/** {@code davit node}: joins and resets nodes that run containers. */
 @Command(
         name = "node",
-        description = "Lets machines join a cluster as nodes that run containers, and cleans them up.",
+        description = "Joins machines to a cluster as nodes that run containers, and resets them.",
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "token|join|reset")
 public final class NodeCommand implements Runnable {
 
     private static final String DATA =
-            "Where the node keeps its certificate and its pods' files, in node/ (default: .davit).";
+            "The data directory; the node's certificate and pod files are in node/ (default: .davit).";
     private static final String USUAL = ".davit";
     private static final Duration STOPPING = Duration.ofSeconds(10);
 
@@ -45,26 +45,23 @@ public final class NodeCommand implements Runnable {
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "say what to do: token, join or reset");
+        throw new ParameterException(spec.commandLine(), "missing subcommand: token, join or reset");
     }
 
-    @Command(
-            name = "token",
-            description = "Prints the line by which other machines join.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "token", description = "Prints a join command for other machines.", mixinStandardHelpOptions = true)
     void token(
             @Mixin KubeconfigOption kubeconfig,
             @Option(
                             names = "--ttl",
                             paramLabel = "TIME",
-                            description = "How long machines can join with it (default: 2h).",
+                            description = "How long the token is valid (default: 2h).",
                             defaultValue = "2h")
                     String ttl) {
         Logging.verbosity(0);
         Duration valid = TimeFlag.withDays(spec, "--ttl", ttl, Duration.ofSeconds(1));
         Access access = kubeconfig.access();
         if (access.authorities().isEmpty()) {
-            throw new Problem("the kubeconfig names no certificate authority, by which a node could know the server");
+            throw new Problem("the kubeconfig has no CA certificate, which nodes need to verify the server");
         }
         say(
                 spec.commandLine().getOut(),
@@ -75,8 +72,8 @@ public final class NodeCommand implements Runnable {
     @Command(
             name = "join",
             description =
-                    "Runs this machine as a node until Ctrl-C; its pods go on after that. Needs root and containerd.",
-            footer = {"", "After the first time, --server and --token can be left out."},
+                    "Runs this machine as a node until Ctrl-C; its pods keep running afterwards. Requires root and containerd.",
+            footer = {"", "After the first join, --server and --token can be omitted."},
             mixinStandardHelpOptions = true)
     void join(
             @Option(
@@ -88,13 +85,14 @@ public final class NodeCommand implements Runnable {
             @Option(
                             names = "--token",
                             paramLabel = "TOKEN",
-                            description = "As davit node token prints it (default: $DAVIT_NODE_TOKEN).",
+                            description = "The token from davit node token (default: $DAVIT_NODE_TOKEN).",
                             defaultValue = "${env:DAVIT_NODE_TOKEN}")
                     @Nullable
                     String token,
             @Option(names = "--data", paramLabel = "DIR", description = DATA, defaultValue = USUAL) Path data,
             @Mixin AgentFlags flags,
-            @Option(names = "-v", description = "Says more on stderr; -vv says all.") boolean @Nullable [] verbosity)
+            @Option(names = "-v", description = "Logs more to stderr; -vv logs everything.")
+                    boolean @Nullable [] verbosity)
             throws InterruptedException, IOException {
         Logging.verbosity(verbosity == null ? 0 : verbosity.length);
         if (server != null && token == null) {
@@ -110,7 +108,7 @@ public final class NodeCommand implements Runnable {
                     : identity.saved(Instant.now())
                             .orElseThrow(() -> new Problem(
                                     "node " + settings.name() + " has no valid certificate in " + settings.directory()
-                                            + ": give --server and --token, as ./davit node token prints them"));
+                                            + ": specify --server and --token, as printed by ./davit node token"));
             new NodeAgent(settings, identity, () -> sayReady(spec.commandLine().getOut(), settings)).run(own);
         }
     }
@@ -127,7 +125,7 @@ public final class NodeCommand implements Runnable {
         Logging.verbosity(0);
         Path directory = AgentFlags.directory(data);
         if (!Files.isDirectory(directory)) {
-            throw new Problem("no node has run in " + data + ": name its directory with --data");
+            throw new Problem("no node has run in " + data + ": specify its data directory with --data");
         }
         int pods = NodeMachine.reset(directory, endpoint.socket(), volumes);
         say(
@@ -140,7 +138,7 @@ public final class NodeCommand implements Runnable {
         void run() throws InterruptedException, IOException;
     }
 
-    /** Returns what stops the task. */
+    /** Starts the task in the background and returns a callback that stops it. */
     public static Runnable inBackground(Task task, Consumer<RuntimeException> failed) {
         AtomicBoolean stopping = new AtomicBoolean();
         Thread thread = Thread.ofPlatform().name("node").start(() -> {
@@ -177,7 +175,7 @@ public final class NodeCommand implements Runnable {
                 return url;
             }
         } catch (URISyntaxException e) {
-            // told below
+            // reported below
         }
         throw new Problem("--server must be a URL such as https://10.1.0.1:6443, not \"" + server + "\"");
     }

@@ -20,9 +20,11 @@ import java.util.UUID;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A node's client certificate, in the file {@code kubeconfig} of its directory. The key never leaves the machine.
+ * A node's client certificate, stored in the {@code kubeconfig} file in its directory. The private key never leaves the
+ * machine.
  *
- * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/kubelet-tls-bootstrapping/">TLS bootstrapping</a>
+ * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/kubelet-tls-bootstrapping/">TLS
+ *     bootstrapping</a>
  */
 public final class NodeIdentity {
 
@@ -38,7 +40,9 @@ public final class NodeIdentity {
         this.user = NodeAccounts.user(node);
     }
 
-    /** Empty if the node has not joined under this name, or its certificate has expired. */
+    /**
+     * Returns the saved kubeconfig, or empty if the node has not joined under this name or its certificate has expired.
+     */
     public Optional<Kubeconfig> saved(Instant now) {
         if (!Files.exists(file)) {
             return Optional.empty();
@@ -50,14 +54,17 @@ public final class NodeIdentity {
                 .map(own -> new Kubeconfig(access.server(), access.authorities().getFirst(), own));
     }
 
-    /** Keeps the saved certificate if it is of the same cluster, and else requests one. */
+    /** Reuses the saved certificate if it belongs to the same cluster, and otherwise requests a new one. */
     public Kubeconfig join(Access bootstrap, Instant now) throws InterruptedException {
         Optional<Kubeconfig> saved =
                 saved(now).filter(own -> bootstrap.authorities().contains(own.authority()));
         return saved.isPresent() ? save(bootstrap, saved.get().user()) : request(bootstrap);
     }
 
-    /** Requests a new certificate once 80% of the present one's life have passed; else returns the present one. */
+    /**
+     * Requests a new certificate once 80% of the current one's lifetime has passed, and otherwise returns the current
+     * one.
+     */
     public Kubeconfig renewed(Kubeconfig present, Instant now) throws InterruptedException {
         Instant from = present.user().certificate().getNotBefore().toInstant();
         Duration life = Duration.between(

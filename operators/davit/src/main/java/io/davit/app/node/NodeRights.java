@@ -8,10 +8,10 @@ import java.util.List;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The roles and bindings that real nodes need beside those of the Node authorizer. */
+/** The RBAC roles and bindings that real nodes need in addition to the Node authorizer. */
 public final class NodeRights {
 
-    /** The group of join tokens. */
+    /** The group that join tokens authenticate as. */
     static final String JOINING = "system:bootstrappers:davit:node";
 
     private static final String RBAC = "rbac.authorization.k8s.io";
@@ -20,7 +20,7 @@ public final class NodeRights {
 
     private NodeRights() {}
 
-    /** To read what kube-proxy, CoreDNS and a network plugin read, and to renew their certificates. */
+    /** Allows nodes to read what kube-proxy, CoreDNS and a network plugin read, and to renew their certificates. */
     public static void grantToNodes(Api api) {
         ObjectNode role = object(RBAC + "/v1", "ClusterRole", NETWORK);
         ArrayNode rules = role.putArray("rules");
@@ -32,7 +32,7 @@ public final class NodeRights {
         bind(api, "davit:node-certificate-renewal", REQUESTS + "selfnodeclient", NodeAccounts.GROUP);
     }
 
-    /** To ask for a node's certificate, and to get it. */
+    /** Allows join tokens to request a node certificate and have it approved. */
     static void grantToTokens(Api api) {
         bind(api, "davit:node-bootstrap", "system:node-bootstrapper", JOINING);
         bind(api, "davit:node-bootstrap-approval", REQUESTS + "nodeclient", JOINING);
@@ -48,7 +48,7 @@ public final class NodeRights {
         if (answer.code() >= 300) {
             throw new NodeException(
                     answer.code() == 401
-                            ? "the server does not accept the credentials: a token expires, and needs a server that runs with --runtime containerd or none"
+                            ? "the server rejected the credentials: the token may have expired, or the server is not running with --runtime containerd or none"
                             : answer.message());
         }
         return answer.body();

@@ -5,14 +5,14 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** {@code --container-runtime-endpoint}, for every command that talks to containerd. */
+/** The {@code --container-runtime-endpoint} option, shared by all commands that call containerd. */
 final class RuntimeEndpoint {
 
     @Option(
             names = "--container-runtime-endpoint",
             paramLabel = "SOCKET",
             description =
-                    "The socket of containerd (default: $CONTAINER_RUNTIME_ENDPOINT, else /run/containerd/containerd.sock).")
+                    "The containerd socket (default: $CONTAINER_RUNTIME_ENDPOINT, else /run/containerd/containerd.sock).")
     private @Nullable String endpoint;
 
     Path socket() {

@@ -1,4 +1,4 @@
-/** How a machine gets into a cluster as a node, and stays in it. */
+/** Joins a machine to a cluster as a node, and keeps its credentials current. */
 @NullMarked
 package io.davit.app.node;
 

@@ -25,12 +25,11 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code davit policy check}: what an API server and policies would say to manifests. */
+/** {@code davit policy check}: validates manifests against an API server and admission policies. */
 @Command(
         name = "check",
         description =
-                "Says what an API server and admission policies would refuse. Policies among the manifests count, too."
-                        + " The exit code is 1 when something is refused, and 2 when the check itself fails.",
+                "Reports which manifests the API server and admission policies would reject. Policies among the manifests also apply. The exit code is 1 if anything is rejected, and 2 if the check itself fails.",
         mixinStandardHelpOptions = true,
         exitCodeOnExecutionException = ExitCode.USAGE)
 final class PolicyCheckCommand implements Callable<Integer> {
@@ -40,7 +39,7 @@ final class PolicyCheckCommand implements Callable<Integer> {
     @Parameters(
             arity = "1..*",
             paramLabel = "FILE",
-            description = "Files of manifests, directories with some, or - for what comes from standard input.")
+            description = "Manifest files, directories, or - for standard input.")
     private List<String> places = List.of();
 
     @Mixin
@@ -52,7 +51,7 @@ final class PolicyCheckCommand implements Callable<Integer> {
     @Option(
             names = {"-o", "--output"},
             paramLabel = "FORMAT",
-            description = "text (default), json, junit or sarif")
+            description = "Output format: text, json, junit or sarif (default: text).")
     private Format format = Format.TEXT;
 
     @Spec
@@ -70,7 +69,8 @@ final class PolicyCheckCommand implements Callable<Integer> {
                             : Manifests.read(Path.of(place), problem -> checked.add(Checked.unreadable(problem))));
         }
         if (manifests.isEmpty() && checked.isEmpty()) {
-            throw new Problem(String.join(", ", places) + " holds no manifests: nothing there has apiVersion and kind");
+            throw new Problem(
+                    String.join(", ", places) + " contains no manifests: no document has apiVersion and kind");
         }
         List<Manifest> judging = judging(manifests);
         try (ManifestCheck check = new ManifestCheck()) {
@@ -86,13 +86,13 @@ final class PolicyCheckCommand implements Callable<Integer> {
         }
     }
 
-    /** A ready-made policy that the cluster is to have is among the manifests, with its own binding. */
+    /** Returns the policies to evaluate. A bundled policy that is among the manifests keeps its own binding. */
     private List<Manifest> judging(List<Manifest> checked) {
         for (String policy : named.policies) {
             Optional<String> missing = choice.missingParameter(policy);
             if (missing.isPresent() && !has(checked, "ConfigMap", policy)) {
-                throw new Problem(policy + " takes parameters: add the ConfigMap " + policy
-                        + " in the namespace default to the files, or say --param " + missing.get() + "=…");
+                throw new Problem(policy + " requires parameters: add the ConfigMap " + policy
+                        + " in namespace default to the manifests, or pass --param " + missing.get() + "=…");
             }
         }
         return choice.manifests(

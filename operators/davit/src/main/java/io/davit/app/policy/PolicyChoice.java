@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
-/** Which policies a command uses, and with which parameters. */
+/** Selects the policies and parameters for a command. */
 public final class PolicyChoice {
 
     private static final String NONE = "none";
@@ -29,25 +29,25 @@ public final class PolicyChoice {
             names = "--param",
             paramLabel = "NAME=VALUE",
             description =
-                    "A parameter of ready-made policies: registries=registry.example.com,ghcr.io/acme, labels=owner,team or podSecurityVersion=v1.30.")
+                    "A parameter for bundled policies: registries=registry.example.com,ghcr.io/acme, labels=owner,team or podSecurityVersion=v1.30.")
     private Map<String, String> parameters = Map.of();
 
-    /** {@code --policy}, for the commands whose arguments are something else. */
+    /** The {@code --policy} option, for commands whose positional arguments are not policies. */
     static final class Named {
 
         @Option(
                 names = {"-p", "--policy"},
                 paramLabel = "POLICY",
                 split = ",",
-                description = "A ready-made policy, a file or directory with policies and exceptions, or none"
-                        + " (default: those that davit policy list marks).")
+                description =
+                        "A bundled policy, a file or directory of policies and exceptions, or none (default: those marked in davit policy list).")
         List<String> policies = ReadyPolicies.USUAL;
     }
 
     /**
-     * The manifests of ready-made policies, files and directories.
+     * Loads the manifests of bundled policies, files and directories.
      *
-     * @param action of the policies that have no binding of their own
+     * @param action the validation action for policies without a binding
      */
     List<Manifest> manifests(List<String> named, Action action) {
         Map<String, Action> ready = new LinkedHashMap<>();
@@ -71,22 +71,22 @@ public final class PolicyChoice {
                 .map(Manifest::kind)
                 .noneMatch(kind -> PolicyObjects.contain(kind) || kind.equals(PolicyException.KIND))) {
             throw new Problem(
-                    place + " holds no ValidatingAdmissionPolicy, MutatingAdmissionPolicy or PolicyException");
+                    place + " contains no ValidatingAdmissionPolicy, MutatingAdmissionPolicy or PolicyException");
         }
         return found;
     }
 
-    /** The parameter that a ready-made policy needs, and that has no value. */
+    /** Returns the name of a required parameter of a bundled policy that has no value. */
     Optional<String> missingParameter(String policy) {
         return ReadyPolicies.names().contains(policy)
                 ? ReadyPolicies.parameter(policy).filter(name -> !parameters.containsKey(name))
                 : Optional.empty();
     }
 
-    /** The policies, validated and compiled. */
+    /** Validates and compiles the policies. */
     public PolicySet compiled(List<String> named) {
         named.forEach(policy -> missingParameter(policy).ifPresent(name -> {
-            throw new Problem(policy + " needs its parameter: --param " + name + "=…");
+            throw new Problem(policy + " requires a parameter: --param " + name + "=…");
         }));
         PolicySet policies = new PolicySet(
                 PolicyFiles.validated(manifests(named, Action.Deny), ReadyPolicies.JAVA),

@@ -8,10 +8,10 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** {@code davit policy}: admission policies, and what they say about objects. */
+/** {@code davit policy}: evaluates, tests and exports admission policies. */
 @Command(
         name = "policy",
-        description = "Checks manifests, clusters and audit logs with admission policies, and tests these.",
+        description = "Checks manifests, clusters and audit logs against admission policies, and tests policies.",
         mixinStandardHelpOptions = true,
         subcommands = {
             PolicyCheckCommand.class,
@@ -29,10 +29,11 @@ public final class PolicyCommand implements Runnable {
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "say what to do: check, test, scan, replay, list or export");
+        throw new ParameterException(
+                spec.commandLine(), "missing subcommand: check, test, scan, replay, list or export");
     }
 
-    /** Lines for a terminal: messages hold what users wrote into their objects. */
+    /** Joins lines and escapes them for a terminal, because messages can contain user-supplied object content. */
     public static String printable(List<String> lines) {
         ChangeLines terminal = new ChangeLines(System.out.charset());
         return lines.stream().map(terminal::printable).collect(Collectors.joining("\n", "", "\n"));

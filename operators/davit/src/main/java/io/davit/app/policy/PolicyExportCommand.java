@@ -19,11 +19,11 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 import tools.jackson.databind.node.ObjectNode;
 
-/** {@code davit policy export}: policies as manifests that a cluster evaluates by itself. */
+/** {@code davit policy export}: prints policies as manifests that the API server evaluates natively. */
 @Command(
         name = "export",
         description =
-                "Prints policies with their bindings and exceptions, for kubectl apply on any cluster from 1.30 on.",
+                "Prints policies with their bindings and exceptions, for kubectl apply on Kubernetes 1.30 or later.",
         mixinStandardHelpOptions = true)
 final class PolicyExportCommand implements Runnable {
 
@@ -31,14 +31,13 @@ final class PolicyExportCommand implements Runnable {
             arity = "0..*",
             paramLabel = "POLICY",
             description =
-                    "Ready-made policies, and files or directories with policies and exceptions (default: those that davit policy list marks).")
+                    "Bundled policies, or files or directories of policies and exceptions (default: those marked in davit policy list).")
     private List<String> names = ReadyPolicies.USUAL;
 
     @Option(
             names = "--action",
             paramLabel = "ACTION",
-            description =
-                    "What follows when an object breaks a policy without a binding of its own: Warn (default), Deny or Audit.")
+            description = "The validation action for policies that have no binding: Warn (default), Deny or Audit.")
     private Action action = Action.Warn;
 
     @Mixin
@@ -53,11 +52,11 @@ final class PolicyExportCommand implements Runnable {
         List<Manifest> manifests = choice.manifests(names, action);
         PolicyFiles.validated(manifests, ReadyPolicies.JAVA);
         List<ObjectNode> objects = Export.of(manifests, ReadyPolicies.JAVA, Clock.systemUTC());
-        // No mistake: the cluster may have the parameter already.
+        // Only a warning: the parameter may already exist in the cluster.
         PrintWriter err = spec.commandLine().getErr();
         names.forEach(policy -> choice.missingParameter(policy)
                 .ifPresent(
-                        name -> err.println(policy + " does nothing without its parameter: --param " + name + "=…")));
+                        name -> err.println(policy + " has no effect without its parameter: --param " + name + "=…")));
         err.flush();
         PrintWriter out = spec.commandLine().getOut();
         out.print(objects.stream().map(Yaml::of).collect(Collectors.joining("---\n")));

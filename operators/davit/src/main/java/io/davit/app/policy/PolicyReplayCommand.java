@@ -22,12 +22,11 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code davit policy replay}: what policies would have refused, by an audit log. */
+/** {@code davit policy replay}: reports which writes in an audit log the policies would have denied. */
 @Command(
         name = "replay",
         description =
-                "Tells which writes in an audit log the policies would have refused. The log needs the level RequestResponse for them."
-                        + " The exit code is 1 when there are some, and 2 when the replay itself fails.",
+                "Reports which writes in an audit log the policies would have denied. The writes must be logged at level RequestResponse. The exit code is 1 if any would have been denied, and 2 if the replay itself fails.",
         footer = {"", "For example: davit policy replay --policy draft.yaml --since 7d audit*.log*"},
         mixinStandardHelpOptions = true,
         exitCodeOnExecutionException = ExitCode.USAGE)
@@ -36,7 +35,7 @@ final class PolicyReplayCommand implements Callable<Integer> {
     @Parameters(
             arity = "1..*",
             paramLabel = "LOG",
-            description = "Audit logs of an API server, the oldest first, compressed ones too; - for standard input.")
+            description = "API server audit logs, oldest first, optionally compressed; - for standard input.")
     private List<Path> logs = List.of();
 
     @Mixin
@@ -48,13 +47,13 @@ final class PolicyReplayCommand implements Callable<Integer> {
     @Option(
             names = "--since",
             paramLabel = "TIME",
-            description = "Only the writes of this last time, such as 12h or 7d (default: all).")
+            description = "Only replays writes newer than this, such as 12h or 7d (default: all).")
     private @Nullable String since;
 
     @Option(
             names = {"-o", "--output"},
             paramLabel = "FORMAT",
-            description = "text (default) or json")
+            description = "Output format: text or json (default: text).")
     private Output output = Output.TEXT;
 
     @Spec
@@ -80,11 +79,11 @@ final class PolicyReplayCommand implements Callable<Integer> {
         }
         if (refusals.lacksObjects()) {
             throw new Problem(
-                    "the log has no objects of these writes: the audit policy needs the level RequestResponse for them");
+                    "the log does not contain the written objects: the audit policy must log these writes at level RequestResponse");
         }
         List<String> lines = new ArrayList<>(refusals.lines());
         if (log.damaged() > 0) {
-            lines.add("Lines that are no JSON: " + log.damaged());
+            lines.add("Lines that are not valid JSON: " + log.damaged());
         }
         PrintWriter out = spec.commandLine().getOut();
         out.print(

@@ -23,11 +23,11 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 import tools.jackson.databind.node.ObjectNode;
 
-/** {@code davit policy scan}: what policies say about the objects that a cluster has. */
+/** {@code davit policy scan}: evaluates policies against a cluster's existing objects. */
 @Command(
         name = "scan",
-        description = "Judges the objects of a cluster as if they were created now; it only reads."
-                + " The exit code is 1 when something would be refused, and 2 when the scan fails or is incomplete.",
+        description =
+                "Evaluates a cluster's existing objects as if they were being created (read-only). The exit code is 1 if anything would be denied, and 2 if the scan fails or is incomplete.",
         mixinStandardHelpOptions = true,
         exitCodeOnExecutionException = ExitCode.USAGE)
 public final class PolicyScanCommand implements Callable<Integer> {
@@ -44,7 +44,7 @@ public final class PolicyScanCommand implements Callable<Integer> {
     @Option(
             names = {"-o", "--output"},
             paramLabel = "FORMAT",
-            description = "text (default), or PolicyReports as json or yaml")
+            description = "Output format: text, or json or yaml for PolicyReports (default: text).")
     private Output output = Output.TEXT;
 
     @Spec
@@ -101,7 +101,7 @@ public final class PolicyScanCommand implements Callable<Integer> {
                                 Manifest.titleOf(each.object()),
                                 each.message(),
                                 each.policy())));
-        lines.add("%d %s, %s would be refused"
+        lines.add("%d %s, %s would be denied"
                 .formatted(
                         reports.objects(),
                         reports.objects() == 1 ? "object" : "objects",

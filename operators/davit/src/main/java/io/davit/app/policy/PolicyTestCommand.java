@@ -16,18 +16,15 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code davit policy test}: whether policies tell good examples from bad ones. */
+/** {@code davit policy test}: checks that policies allow the good examples and deny the bad ones. */
 @Command(
         name = "test",
         description =
-                "Tests policies with examples: each object in files whose names begin with good has to pass the policies in the same"
-                        + " directory, each in files that begin with bad has to be refused.",
+                "Tests policies against examples in the same directory: objects in good* files must be allowed, and objects in bad* files must be denied.",
         mixinStandardHelpOptions = true)
 final class PolicyTestCommand implements Callable<Integer> {
 
-    @Parameters(
-            paramLabel = "DIR",
-            description = "Has the policies and their examples, also in directories of their own.")
+    @Parameters(paramLabel = "DIR", description = "The directory of policies and examples, including subdirectories.")
     private Path directory = Path.of("");
 
     @Spec
@@ -40,7 +37,7 @@ final class PolicyTestCommand implements Callable<Integer> {
         int wrong = 0;
         for (TestedPolicy policy : TestedPolicy.in(directory)) {
             out.println(policy.name());
-            // each directory has an API server of its own: mutating policies of one are not for the others
+            // one API server per directory, so that mutating policies do not affect other directories
             try (ManifestCheck check = new ManifestCheck()) {
                 for (Checked good : check.check(policy.manifests(), policy.good())) {
                     wrong += tell(out, good, good.findings().isEmpty(), "passes", "should pass");
@@ -49,7 +46,7 @@ final class PolicyTestCommand implements Callable<Integer> {
                     boolean judged = bad.findings().stream()
                             .anyMatch(finding ->
                                     finding.refused() && !finding.policy().isEmpty());
-                    wrong += tell(out, bad, judged, "is refused", "should be refused by a policy");
+                    wrong += tell(out, bad, judged, "is denied", "should be denied by a policy");
                 }
             }
         }

@@ -6,12 +6,15 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Davit's packages in the Maven repository of this machine, which projects need as long as their version is not published. */
+/**
+ * Checks for Davit's artifacts in the local Maven repository. New projects need them there while their version is
+ * unpublished.
+ */
 final class InstalledPackages {
 
     private InstalledPackages() {}
 
-    /** The command that installs those of this Davit, if they are missing. */
+    /** Returns the command that installs this version's artifacts, if they are missing. */
     static Optional<String> installation() {
         Path repository = Path.of(System.getProperty("user.home"), ".m2", "repository");
         Path jar = Path.of(System.getProperty("java.class.path").split(File.pathSeparator, 2)[0])
@@ -20,10 +23,10 @@ final class InstalledPackages {
     }
 
     /**
-     * The same.
+     * Returns the command that installs the artifacts into a repository, if they are missing.
      *
-     * @param version null for a development build, which asks nobody to install it
-     * @param jar somewhere in the checkout that it was built in
+     * @param version null for a development build, which needs no installation
+     * @param jar a jar inside the checkout that built it
      */
     static Optional<String> installation(@Nullable String version, Path repository, Path jar) {
         if (version == null

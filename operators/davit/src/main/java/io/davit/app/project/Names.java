@@ -6,11 +6,11 @@ import javax.lang.model.SourceVersion;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What things in a new project are called.
+ * The names used in a new project.
  *
- * @param project the artifact's and application's name, such as {@code web-pages}
+ * @param project the artifact ID and application name, such as {@code web-pages}
  * @param group the API group of its custom resources, such as {@code example.com}
- * @param packageName of its classes, such as {@code com.example.webpages}
+ * @param packageName the Java package, such as {@code com.example.webpages}
  */
 public record Names(String project, String group, String packageName) {
 
@@ -19,33 +19,35 @@ public record Names(String project, String group, String packageName) {
             Pattern.compile("[a-z0-9]([a-z0-9-]*[a-z0-9])?(\\.[a-z0-9]([a-z0-9-]*[a-z0-9])?)+");
     private static final Pattern KUBERNETES_OWN = Pattern.compile("(.*\\.)?(k8s|kubernetes)\\.io");
 
-    /** @throws IllegalArgumentException naming the one that cannot be used, and what would work */
+    /**
+     * @throws IllegalArgumentException if a name is invalid; the message gives a valid example
+     */
     public Names {
         require(
                 PROJECT.matcher(project).matches(),
-                "the directory's name is the project's: lower-case letters, digits and dashes, such as web-pages, not "
+                "the directory name is the project name and must consist of lowercase letters, digits and dashes, such as web-pages, not "
                         + project);
         require(
                 GROUP.matcher(group).matches() && group.length() <= 253,
-                "--group must be a domain in lower case, such as example.com, not " + group);
+                "--group must be a lowercase domain, such as example.com, not " + group);
         require(
                 !KUBERNETES_OWN.matcher(group).matches(),
-                "--group " + group + " belongs to Kubernetes: take a domain of your own");
+                "--group " + group + " is reserved for Kubernetes: use your own domain");
         require(
                 SourceVersion.isName(packageName) && packageName.indexOf('.') > 0,
                 "--package must be a Java package such as com.example.webpages, not " + packageName);
     }
 
     /**
-     * Names for what is not given.
+     * Creates the names, applying defaults.
      *
-     * @param packageName by default the group backwards, and the project's name
+     * @param packageName defaults to the reversed group followed by the project name
      */
     public static Names of(String project, String group, @Nullable String packageName) {
         return new Names(project, group, packageName == null ? defaultPackage(project, group) : packageName);
     }
 
-    /** The Maven group: the package without its last part. */
+    /** Returns the Maven group ID: the package without its last segment. */
     String groupId() {
         return packageName.substring(0, packageName.lastIndexOf('.'));
     }

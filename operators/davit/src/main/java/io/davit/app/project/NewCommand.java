@@ -17,15 +17,15 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code davit new}: writes a project with an operator that works. */
+/** {@code davit new}: creates a project with a working operator. */
 @Command(
         name = "new",
-        description = "Writes a project: a Spring Boot application with an operator for web pages, and its test.",
+        description = "Creates a Spring Boot project with a sample WebPage operator and its test.",
         footer = {"", "For example: davit new web-pages --group example.com"},
         mixinStandardHelpOptions = true)
 public final class NewCommand implements Callable<Integer> {
 
-    @Parameters(paramLabel = "DIR", description = "A new or empty directory; its name is the project's.")
+    @Parameters(paramLabel = "DIR", description = "A new or empty directory, whose name becomes the project name.")
     private Path directory = Path.of("");
 
     @Option(
@@ -38,7 +38,7 @@ public final class NewCommand implements Callable<Integer> {
             names = "--package",
             paramLabel = "PACKAGE",
             description =
-                    "The package of its classes (default: the group backwards and the name: com.example.webpages).")
+                    "The Java package (default: the reversed group plus the project name, such as com.example.webpages).")
     private @Nullable String packageName;
 
     @Spec
@@ -50,7 +50,7 @@ public final class NewCommand implements Callable<Integer> {
         Names names = names(place);
         write(names, place);
         PrintWriter out = spec.commandLine().getOut();
-        out.println("Project " + names.project() + " is written. Now:");
+        out.println("Created project " + names.project() + ". Next steps:");
         out.println();
         InstalledPackages.installation()
                 .ifPresent(install -> out.println("  " + install + "  # once: this version of Davit is not published"));

@@ -15,9 +15,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The project that new ones are copies of: an operator for web pages.
+ * The template for new projects: a WebPage operator.
  *
- * <p>Its files are as they would be in a project called {@code web-pages}; only names are replaced.
+ * <p>Its files form a valid project named {@code web-pages}; only the names are substituted.
  */
 public final class Template {
 
@@ -35,8 +35,8 @@ public final class Template {
     /**
      * Writes the project's files.
      *
-     * @param directory missing or empty, but for {@code .git}
-     * @throws IOException when a file cannot be written
+     * @param directory must be missing or empty, except for {@code .git}
+     * @throws IOException if a file cannot be written
      */
     public void writeTo(Path directory) throws IOException {
         URI root = root();
@@ -49,7 +49,7 @@ public final class Template {
         }
     }
 
-    /** What a directory holds already, if it is in the way. */
+    /** Returns an existing entry that prevents using the directory, if any. */
     public static Optional<String> obstacle(Path directory) throws IOException {
         if (!Files.exists(directory)) {
             return Optional.empty();
@@ -78,7 +78,10 @@ public final class Template {
         }
     }
 
-    /** A file called .gitignore would not get into the jar. */
+    /**
+     * Returns a file's target path. {@code .gitignore} is stored without its dot, because it would be excluded from the
+     * jar.
+     */
     private String place(Path file) {
         String path = file.toString();
         return path.equals("gitignore") ? ".gitignore" : named(path);

@@ -1,4 +1,4 @@
-/** New projects of operators, written from a template. */
+/** Generates operator projects from a template. */
 @NullMarked
 package io.davit.app.project;
 

@@ -7,15 +7,15 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A request as an event of the audit tells it.
+ * A request, as recorded in an audit event.
  *
- * @param user who made it, or as whom it was made
- * @param ended whether this is its last event: a watch has one when it begins, too
- * @param time of the event, as it was written
+ * @param user the requesting user, or the impersonated user
+ * @param ended whether this is the request's last event; a watch also logs one when it starts
+ * @param time the event's timestamp, verbatim
  */
 record AuditedRequest(String user, Action action, Outcome outcome, boolean ended, String time) {
 
-    /** The fields of an event that tell it. */
+    /** The audit event fields that are needed. */
     static final Set<String> FIELDS = Set.of(
             "verb",
             "requestURI",
@@ -42,7 +42,7 @@ record AuditedRequest(String user, Action action, Outcome outcome, boolean ended
             return new Action.OnPath(verb, text(event, "requestURI").split("\\?", 2)[0]);
         }
         String subresource = text(object, "subresource");
-        // Whoever may create an object may not be held to its name: the authorizer does not know it yet.
+        // resourceNames cannot restrict create requests: the name is unknown at authorization time.
         boolean isNameless = verb.equals("create") && subresource.isEmpty();
         return new Action.OnResource(
                 verb,
@@ -71,15 +71,15 @@ record AuditedRequest(String user, Action action, Outcome outcome, boolean ended
         return from.path(field).asString("");
     }
 
-    /** What came of a request, as far as rights are concerned. */
+    /** The outcome of a request with respect to authorization. */
     enum Outcome {
-        /** The authorizer refused it. */
+        /** The authorizer denied the request. */
         FORBIDDEN,
 
-        /** The authorizer let it pass, and something else refused it. */
+        /** The authorizer allowed the request, but a later stage rejected it. */
         REFUSED_LATER,
 
-        /** It made an object. */
+        /** The request created an object. */
         CREATED,
 
         OTHER

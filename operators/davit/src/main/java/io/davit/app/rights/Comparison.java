@@ -14,13 +14,16 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Rights on the one side, requests on the other: what each has that the other lacks. */
+/** Compares RBAC rules with requests to find missing and unused permissions. */
 final class Comparison {
 
-    /** So many rules are no oversight, and nobody would read more. */
+    /** Caps the number of missing rules reported; a longer list would not be useful. */
     private static final int MOST_MISSING = 1000;
 
-    /** They are asked for while another request is checked, and are never one themselves; nor is {@code update} on finalizers. */
+    /**
+     * Verbs that are only checked as part of another request, and so never appear in audit logs. The same applies to
+     * {@code update} on finalizers.
+     */
     private static final Set<String> UNSEEN = Set.of("bind", "escalate", "approve", "sign", "impersonate", "use");
 
     private static final Set<String> MAY_CREATE = Set.of("patch", "update");
@@ -37,7 +40,7 @@ final class Comparison {
         this.rights = new RightsInUse(rights);
     }
 
-    /** How often something was asked for that no rule allows. */
+    /** Counts the requests for one missing permission. */
     static final class Missing {
 
         private static final int MOST_NAMESPACES = 5;
@@ -54,7 +57,7 @@ final class Comparison {
             }
         }
 
-        /** None for a watch that has not ended. */
+        /** Returns the request count. A watch that is still open is not counted. */
         long requests() {
             return requests;
         }
@@ -63,7 +66,7 @@ final class Comparison {
             return refused;
         }
 
-        /** The first few; the empty one stands for the cluster. */
+        /** Returns the first few namespaces; an empty string means cluster scope. */
         Set<String> namespaces() {
             return namespaces;
         }
@@ -100,12 +103,12 @@ final class Comparison {
         }
     }
 
-    /** How many requests of the user there were. */
+    /** Returns the number of requests by the user. */
     long requests() {
         return requests;
     }
 
-    /** When the first of them was; empty if nothing says so. */
+    /** Returns the time of the first request, or an empty string if unknown. */
     String first() {
         return first;
     }
@@ -114,12 +117,15 @@ final class Comparison {
         return last;
     }
 
-    /** What requests needed and no rule allows: each verb on each resource by itself. */
+    /** Returns the permissions that requests needed but no rule grants, one entry per verb and resource. */
     Map<Rule, Missing> missing() {
         return missing;
     }
 
-    /** What rules allow and no request needed. Rules without a source are not the user's own. */
+    /**
+     * Returns the granted permissions that no request needed. Rules without a source are inherited from groups and are
+     * not reported.
+     */
     List<UnusedRight> unused() {
         return rights.unused().stream()
                 .filter(each -> !each.held().source().isEmpty())
@@ -128,7 +134,7 @@ final class Comparison {
                 .toList();
     }
 
-    /** Whether somebody needs these verbs no log can tell. */
+    /** Removes the verbs whose use an audit log cannot show. */
     private static UnusedRight withoutUnseen(UnusedRight right) {
         List<String> seen = right.verbs().stream()
                 .filter(verb -> !UNSEEN.contains(verb) && !right.resource().endsWith("/finalizers"))

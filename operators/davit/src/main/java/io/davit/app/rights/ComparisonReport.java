@@ -11,30 +11,30 @@ import java.util.stream.Collectors;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** What a comparison has come to, for people or for programs. */
+/** Renders a comparison as text or JSON. */
 record ComparisonReport(ServiceAccount account, Comparison comparison, long damaged) {
 
-    /** Rules are in the words of roles, so that they can be copied into one. */
+    /** Renders the report as text. Rules use RBAC syntax so that they can be pasted into a role. */
     String text() {
         List<String> lines = new ArrayList<>();
         lines.add("%s made %,d requests from %s to %s"
                 .formatted(account, comparison.requests(), comparison.first(), comparison.last()));
         if (damaged > 0) {
-            lines.add("%,d lines of the log are no JSON and were left out".formatted(damaged));
+            lines.add("Skipped %,d log lines that are not valid JSON".formatted(damaged));
         }
         lines.add("");
         if (comparison.missing().isEmpty()) {
-            lines.add("No right is missing.");
+            lines.add("No permissions are missing.");
         } else {
-            lines.add("Missing: these would allow what was asked for");
+            lines.add("Missing permissions: add these rules to allow the logged requests");
             comparison.missing().forEach((rule, missing) -> lines.add("- " + flow(rule) + "  # " + times(missing)));
         }
         lines.add("");
         List<UnusedRight> unused = comparison.unused();
         if (unused.isEmpty()) {
-            lines.add("Every right was used.");
+            lines.add("All permissions were used.");
         } else {
-            lines.add("Unused: no request needed these");
+            lines.add("Unused permissions: no request needed these");
             unused.forEach(each -> lines.add("%s %s: %s"
                     .formatted(
                             String.join(", ", each.verbs()),
@@ -53,7 +53,7 @@ record ComparisonReport(ServiceAccount account, Comparison comparison, long dama
                 ? "allowed %,d times".formatted(most)
                 : missing.refused() == most
                         ? "refused %,d times".formatted(most)
-                        : "refused %,d of %,d times".formatted(missing.refused(), most);
+                        : "denied %,d of %,d times".formatted(missing.refused(), most);
         return where.isEmpty() ? count : count + " in " + where;
     }
 

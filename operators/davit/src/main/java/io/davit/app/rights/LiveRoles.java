@@ -6,7 +6,7 @@ import java.util.Map;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The roles and bindings of a cluster. */
+/** Reads the roles and bindings from a cluster. */
 final class LiveRoles {
 
     private static final String GROUP = "/apis/rbac.authorization.k8s.io/v1/";
@@ -23,7 +23,7 @@ final class LiveRoles {
         KINDS.forEach((resource, kind) -> {
             Api.Answer answer = api.get(GROUP + resource);
             if (!answer.ok()) {
-                throw new ClientException("the roles of " + api.server() + " cannot be read: " + answer.message());
+                throw new ClientException("cannot read the RBAC roles from " + api.server() + ": " + answer.message());
             }
             for (JsonNode item : answer.body().path("items")) {
                 if (item instanceof ObjectNode object) {

@@ -5,10 +5,10 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** {@code davit rights}: what service accounts may do, and what they do. */
+/** {@code davit rights}: analyzes the RBAC permissions of service accounts. */
 @Command(
         name = "rights",
-        description = "Compares the rights of a service account with what it does.",
+        description = "Compares a service account's RBAC permissions with the requests it makes.",
         mixinStandardHelpOptions = true,
         subcommands = RightsCompareCommand.class,
         synopsisSubcommandLabel = "compare")
@@ -19,6 +19,6 @@ public final class RightsCommand implements Runnable {
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "say what to do: compare");
+        throw new ParameterException(spec.commandLine(), "missing subcommand: compare");
     }
 }

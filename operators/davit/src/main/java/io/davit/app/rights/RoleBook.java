@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Roles and bindings, and who has what by them. */
+/** An index of roles and bindings that resolves the rules granted to a service account. */
 final class RoleBook {
 
     private final Map<RoleRef, List<Placed>> roles = new HashMap<>();
@@ -25,9 +25,9 @@ final class RoleBook {
     private record Placed(Rule rule, String place) {}
 
     /**
-     * Adds an object; what is neither a role nor a binding is passed over.
+     * Adds a role or a binding; other objects are ignored.
      *
-     * @param place says where the rule with this number stands
+     * @param place returns the source location of the rule at an index
      */
     void add(ObjectNode object, IntFunction<String> place) {
         String kind = object.path("kind").asString("");
@@ -44,12 +44,12 @@ final class RoleBook {
             }
             case "RoleBinding", "ClusterRoleBinding" -> bindings.add(Binding.of(object));
             default -> {
-                // charts have more than rights
+                // charts also contain non-RBAC objects
             }
         }
     }
 
-    /** The rules of a service account; those that it has only as a member of a group have no source. */
+    /** Returns a service account's rules. Rules granted only through a group have no source. */
     List<HeldRule> of(ServiceAccount account) {
         List<HeldRule> held = new ArrayList<>();
         for (Binding binding : bindings) {
@@ -63,7 +63,7 @@ final class RoleBook {
         return held;
     }
 
-    /** The service accounts that have rules of their own, as {@code NAMESPACE/NAME}. */
+    /** Returns the service accounts that are bound directly, as {@code NAMESPACE/NAME}. */
     Set<String> accounts() {
         return bindings.stream()
                 .flatMap(binding -> binding.subjects().stream())

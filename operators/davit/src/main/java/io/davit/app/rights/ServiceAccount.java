@@ -4,18 +4,20 @@ import io.davit.app.client.ClientException;
 import io.davit.rbac.Subject;
 import java.util.Set;
 
-/** Whose rights are compared. */
+/** The service account whose permissions are compared. */
 record ServiceAccount(String namespace, String name) {
 
     private static final String PREFIX = "system:serviceaccount:";
 
-    /** @param text {@code NAMESPACE/NAME}, or the user name that audit logs have */
+    /**
+     * @param text {@code NAMESPACE/NAME}, or the user name as it appears in audit logs
+     */
     static ServiceAccount parse(String text) {
         boolean isUser = text.startsWith(PREFIX);
         String[] parts = (isUser ? text.substring(PREFIX.length()) : text).split(isUser ? ":" : "/", -1);
         if (parts.length != 2 || parts[0].isEmpty() || parts[1].isEmpty()) {
             throw new ClientException(
-                    "a service account is named NAMESPACE/NAME, such as shop/web-pages, not '" + text + "'");
+                    "the service account must be NAMESPACE/NAME, such as shop/web-pages, not '" + text + "'");
         }
         return new ServiceAccount(parts[0], parts[1]);
     }
@@ -33,7 +35,7 @@ record ServiceAccount(String namespace, String name) {
         };
     }
 
-    /** Whether the subject is a group that the account is in. */
+    /** Returns whether the subject is a group that contains this account. */
     boolean isMemberOf(Subject subject) {
         return subject instanceof Subject.Group group
                 && Set.of("system:serviceaccounts", "system:serviceaccounts:" + namespace, "system:authenticated")

@@ -1,4 +1,4 @@
-/** The rights of a service account beside the requests that an audit log has of it. */
+/** Compares a service account's RBAC permissions with its requests in an audit log. */
 @NullMarked
 package io.davit.app.rights;
 

@@ -6,7 +6,9 @@ import java.time.Duration;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Whether a controller learns of changes. Each watch is started anew now and then, which is no problem unless it lasts. */
+/**
+ * A health check for a controller's watches. Watches reconnect routinely, so it only fails if one stays disconnected.
+ */
 final class ControllerCheck implements Supplier<String> {
 
     private static final Duration PATIENCE = Duration.ofSeconds(10);
@@ -31,6 +33,6 @@ final class ControllerCheck implements Supplier<String> {
         long now = System.nanoTime();
         long since = lostSince == null ? now : lostSince;
         lostSince = since;
-        return now - since < PATIENCE.toNanos() ? "" : "a watch has been lost";
+        return now - since < PATIENCE.toNanos() ? "" : "a watch is disconnected";
     }
 }

@@ -51,7 +51,7 @@ final class LateStart implements AutoCloseable {
                     failed.run();
                     return;
                 }
-                LOG.warn("The {} try again to start: {}", name, e.getMessage());
+                LOG.warn("Retrying to start the {}: {}", name, e.getMessage());
             }
         }
     }

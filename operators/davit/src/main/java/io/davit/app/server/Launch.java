@@ -36,19 +36,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A running Davit: data directory, certificates, store and server, opened in this order and closed in the other.
+ * A running Davit server. Opens the data directory, certificates, store and API server in that order, and closes them
+ * in reverse.
  *
- * <p>Where starting fails midway, what was opened is closed again.
+ * <p>If startup fails, everything opened so far is closed.
  */
 public final class Launch implements AutoCloseable {
 
-    /** The first address of the default service range, which is the {@code kubernetes} Service's. */
+    /** The cluster IP of the {@code kubernetes} Service: the first address in the default Service CIDR. */
     private static final String SERVICE_ADDRESS = "10.0.0.1";
 
-    /** The controller that makes the account {@code default} in each namespace. */
+    /** The controller that creates the {@code default} service account in each namespace. */
     private static final String SERVICE_ACCOUNTS = "serviceaccount-controller";
 
-    /** Machines that start together have etcd later than this. */
+    /** How long to wait for etcd, which may start later when machines boot together. */
     private static final Duration ETCD_PATIENCE = Duration.ofMinutes(1);
 
     private static final Logger LOG = LoggerFactory.getLogger(Launch.class);
@@ -62,16 +63,16 @@ public final class Launch implements AutoCloseable {
     private Launch() {}
 
     /**
-     * What to start.
+     * The startup configuration.
      *
-     * @param data the data directory; null to keep nothing on disk, only together with {@code inMemory}
-     * @param kubeconfig where to write it; null for the data directory
-     * @param keep how long the past can be read
-     * @param controllers to run against the server
-     * @param backups where backups go that name no location; null for no backup operator
-     * @param damaged whether a damaged store is opened up to its last readable revision
-     * @param settings all else that the server is told
-     * @param sharing where objects are kept instead of the data directory; null for there
+     * @param data the data directory; null to write nothing to disk, which requires {@code inMemory}
+     * @param kubeconfig where to write the admin kubeconfig; null for the data directory
+     * @param keep the history retention period
+     * @param controllers the controllers to run
+     * @param backups the default backup location; null to disable the backup operator
+     * @param damaged whether to open a corrupt store at its last readable revision
+     * @param settings all other server options
+     * @param sharing the etcd settings; null to store objects in the data directory
      */
     public record Plan(
             @Nullable Path data,
@@ -100,12 +101,13 @@ public final class Launch implements AutoCloseable {
             if (Problem.isNoAddressOfOurs(e)) {
                 throw new Problem(
                         "this machine has no address " + plan.reach().bind()
-                                + ": name one of its own with --bind-address",
+                                + ": specify a local address with --bind-address",
                         e);
             }
             if (Problem.isPortInUse(e)) {
                 throw new Problem(
-                        "port " + plan.port() + " is in use: stop what listens there, or choose another with --port",
+                        "port " + plan.port()
+                                + " is in use: stop the process that is listening on it, or choose another port with --port",
                         e);
             }
             throw Damage.explained(e, plan.data());
@@ -124,12 +126,12 @@ public final class Launch implements AutoCloseable {
         return required(kubeconfig);
     }
 
-    /** Is told why when the server can't go on, though it runs. */
+    /** Registers a callback for when the running server loses its store permanently. */
     public void whenLost(Consumer<StoreException> then) {
         var _ = lost.thenAccept(then);
     }
 
-    /** Stops serving, then closes the store, then lets the data directory go. */
+    /** Stops serving, closes the store, and then unlocks the data directory. */
     @Override
     public void close() {
         while (!open.isEmpty()) {
@@ -138,12 +140,12 @@ public final class Launch implements AutoCloseable {
             } catch (RuntimeException e) {
                 throw e;
             } catch (Exception e) {
-                throw new Problem("could not stop: " + e.getMessage(), e);
+                throw new Problem("shutdown failed: " + e.getMessage(), e);
             }
         }
     }
 
-    /** At which a server answers that is reached like this. */
+    /** Returns the host names and addresses for the serving certificate. */
     public static HostNames hosts(Reach reach) {
         return HostNames.ofApiServer(SERVICE_ADDRESS).and(reach.hosts());
     }
@@ -157,7 +159,7 @@ public final class Launch implements AutoCloseable {
         Keyring keyring = directory == null
                 ? Keyring.inMemory(hosts, clock)
                 : Keyring.open(directory.certificates(), hosts, clock);
-        // The kubeconfig needs it at the end, and a new RSA key takes a while.
+        // Generate the admin key in the background: RSA is slow, and the kubeconfig only needs it at the end.
         Thread.ofPlatform().name("administrator").daemon().start(keyring::administrator);
         Store store = opening.join();
         opened(
@@ -168,7 +170,7 @@ public final class Launch implements AutoCloseable {
         LeaderLeases leases =
                 plan.sharing() == null ? LeaderLeases.ALONE : plan.sharing().leases();
         if (store.isShared()) {
-            // other servers need the same key, so it has to be there to be copied
+            // generate the signing key now, so that joining servers can copy it
             keyring.accountKeys().signing();
         }
         RunningControllers controllers =
@@ -183,7 +185,7 @@ public final class Launch implements AutoCloseable {
                 .apply(new DavitServerOptions(store, plan.reach().bind(), plan.port(), keyring, tokens, clock)
                         .withAdvertised(plan.reach().advertised()));
         if (plan.sharing() != null && plan.sharing().member() != null) {
-            options = options.withBootstrapTokens(); // with one, others join
+            options = options.withBootstrapTokens(); // other servers join with a bootstrap token
         }
         boolean serviceAccounts =
                 plan.controllers().stream().anyMatch(each -> each.name().equals(SERVICE_ACCOUNTS));
@@ -205,7 +207,7 @@ public final class Launch implements AutoCloseable {
         return store.compactKeeping(keep);
     }
 
-    /** Where the objects are, once they can be. */
+    /** Returns the etcd settings, starting the local member first if there is one. */
     private EtcdOptions etcd(Sharing sharing, @Nullable Path data) {
         if (sharing.member() == null) {
             return required(sharing.etcd());
@@ -213,7 +215,7 @@ public final class Launch implements AutoCloseable {
         ClusterMember member = opened(ClusterMember.start(sharing.member(), required(data), LOG::warn));
         member.whenLost(lost::complete);
         if (member.bringsObjects()) {
-            LOG.warn("Copying the objects of {} into the new cluster", data);
+            LOG.warn("Importing the objects in {} into the new cluster", data);
             try (EtcdStore cluster = EtcdStore.open(member.etcd())) {
                 StoreCopy.toEtcd(required(data).resolve("store"), cluster);
             }
@@ -234,7 +236,7 @@ public final class Launch implements AutoCloseable {
                 : EmbeddedStore.open(directory.store());
     }
 
-    /** Opens the store while certificates are read: neither needs the other. */
+    /** Opens the store asynchronously, in parallel with loading the certificates. */
     private CompletableFuture<Store> opening(Supplier<Store> how) {
         CompletableFuture<Store> opening = CompletableFuture.supplyAsync(
                 how, task -> Thread.ofPlatform().name("open-store").start(task));

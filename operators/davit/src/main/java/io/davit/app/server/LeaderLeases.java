@@ -8,12 +8,12 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** By which one of several processes on the same store acts, and the others wait. */
+/** The leader election settings for processes that share a store. */
 public final class LeaderLeases {
 
     private static final String NAMESPACE = "kube-system";
 
-    /** For a process that asks nobody: it always leads. */
+    /** No leader election: the process always leads. */
     public static final LeaderLeases ALONE = new LeaderLeases("", null);
 
     private final String identity;
@@ -24,12 +24,12 @@ public final class LeaderLeases {
         this.times = times;
     }
 
-    /** For one of several processes. */
+    /** Enables leader election with the given timings. */
     public static LeaderLeases among(LeaseTimes times) {
         return new LeaderLeases(host() + "_" + UUID.randomUUID(), times);
     }
 
-    /** As kube-controller-manager calls itself. */
+    /** Returns the host name for the holder identity, as kube-controller-manager does. */
     private static String host() {
         try {
             return InetAddress.getLocalHost().getHostName();
@@ -38,7 +38,7 @@ public final class LeaderLeases {
         }
     }
 
-    /** Empty for a process that is alone: it always leads. */
+    /** Returns the settings for the named Lease, or empty if leader election is disabled. */
     Optional<Settings.Lease> named(String name) {
         return Optional.ofNullable(times).map(given -> new Settings.Lease(NAMESPACE, name, identity, given));
     }

@@ -12,11 +12,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who can reach a server.
+ * The addresses at which a server is reachable.
  *
  * @param bind the IP address to listen on
- * @param advertised the one that other machines use; empty when none reaches it
- * @param others names and addresses of what is in front of it, such as a load balancer
+ * @param advertised the IP address that other machines use; empty for a loopback-only server
+ * @param others additional names and addresses, such as a load balancer's
  */
 public record Reach(String bind, String advertised, List<String> others) {
 
@@ -27,9 +27,9 @@ public record Reach(String bind, String advertised, List<String> others) {
     public static final Reach THIS_MACHINE = new Reach("127.0.0.1", "");
 
     /**
-     * As the options of {@code davit up} say.
+     * Creates the addresses from the options of {@code davit up}.
      *
-     * @param advertised null for the address to listen on, or one of this machine when that is all
+     * @param advertised null to use the bind address, or an address of this machine when binding to all interfaces
      */
     public static Reach of(String bind, @Nullable String advertised) {
         InetAddress listening = address("--bind-address", bind);
@@ -47,7 +47,7 @@ public record Reach(String bind, String advertised, List<String> others) {
         return new Reach(bind, listening.isAnyLocalAddress() ? ofThisMachine() : bind);
     }
 
-    /** The same behind something that has these names and addresses. */
+    /** Returns a copy with additional names and addresses, such as a load balancer's. */
     public Reach behind(List<String> names) {
         for (String name : names) {
             HostNames host = HostNames.of(List.of(name));
@@ -58,12 +58,12 @@ public record Reach(String bind, String advertised, List<String> others) {
         return new Reach(bind, advertised, List.copyOf(names));
     }
 
-    /** Whether clients on this machine alone reach the server itself; others may come through something in front of it. */
+    /** Returns whether only local clients can connect directly. Others may still connect through a proxy. */
     public boolean isLocal() {
         return address("--bind-address", bind).isLoopbackAddress();
     }
 
-    /** The names that the server's certificate needs for it. */
+    /** Returns the subject alternative names for the serving certificate. */
     HostNames hosts() {
         return HostNames.of(Stream.concat(Stream.of(bind, advertised), others.stream())
                 .filter(each -> !each.isEmpty())
@@ -75,16 +75,16 @@ public record Reach(String bind, String advertised, List<String> others) {
             return InetAddress.ofLiteral(text);
         } catch (IllegalArgumentException e) {
             throw new Problem(
-                    option + " must be an IP address, not \"" + text + "\"; 0.0.0.0 stands for all of this machine", e);
+                    option + " must be an IP address, not \"" + text + "\"; use 0.0.0.0 for all interfaces", e);
         }
     }
 
-    /** Its first address that others can use: none is asked. IPv4 comes first. */
+    /** Returns this machine's first externally usable address, preferring IPv4. Sends no traffic. */
     private static String ofThisMachine() {
         try {
             List<InetAddress> usable = NetworkInterface.networkInterfaces()
                     .filter(Reach::isUp)
-                    // A node that runs containers has its pods' gateway address on these.
+                    // On a node that runs containers, these interfaces carry the pod gateway address.
                     .sorted(Comparator.comparing(each -> each.getName().matches("lo|veth.*")))
                     .flatMap(NetworkInterface::inetAddresses)
                     .filter(each -> !each.isLoopbackAddress() && !each.isLinkLocalAddress())
@@ -97,7 +97,7 @@ public record Reach(String bind, String advertised, List<String> others) {
                     .map(address -> address.replaceAll("%.*", ""))
                     .orElse("");
         } catch (IOException e) {
-            throw new Problem("cannot find an address of this machine: name it with --advertise-address", e);
+            throw new Problem("cannot determine this machine's address: specify it with --advertise-address", e);
         }
     }
 

@@ -17,14 +17,14 @@ import java.util.Map;
 import java.util.UUID;
 
 /**
- * The controllers beside a server in the same process. They call it directly, and start while it already serves; then its health checks and
- * metrics tell of them, too.
+ * Runs controllers in the API server's process. They call the server directly and start after it is serving; from then
+ * on, they are included in its health checks and metrics.
  */
 final class RunningControllers implements AutoCloseable {
 
     private static final Caller SERVER = new Caller("system:apiserver", "", List.of("system:masters"), Map.of());
 
-    /** Its role allows what controllers share: to watch everything. */
+    /** The identity of the shared informers. Its role allows watching all resources. */
     private static final Caller SHARED = new Caller("system:kube-controller-manager", "", List.of(), Map.of());
 
     private final String token = UUID.randomUUID().toString();
@@ -41,7 +41,7 @@ final class RunningControllers implements AutoCloseable {
         this.accounts = new ControllerAccounts(controllers);
     }
 
-    /** With which the controllers come. They last as long as the process. */
+    /** Returns the controllers' bearer tokens, which are valid for the life of the process. */
     List<StaticToken> tokens() {
         List<StaticToken> tokens = new ArrayList<>();
         tokens.add(new StaticToken(token, SHARED));
@@ -70,7 +70,7 @@ final class RunningControllers implements AutoCloseable {
                     () -> startNow(server),
                     () -> server.health()
                             .add(controllers.stream()
-                                    .map(each -> HealthCheck.of(each.name(), () -> "it did not start"))
+                                    .map(each -> HealthCheck.of(each.name(), () -> "failed to start"))
                                     .toList()));
         }
     }

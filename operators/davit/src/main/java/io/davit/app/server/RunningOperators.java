@@ -54,18 +54,18 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The operators of backups and of etcd snapshots beside a server in the same process, which they meet over HTTP. The server has their kinds from the start; they
- * themselves start with the first object of them, so that those who back up nothing pay nothing.
+ * Runs the backup and etcd snapshot operators in the API server's process, connected over HTTP. Their CRDs are
+ * installed at startup, but the operators only start with the first custom resource, so they cost nothing if unused.
  */
 final class RunningOperators implements AutoCloseable {
 
     private static final String NAME = "davit-backup";
     private static final String OBJECTS = "/registry/davit.io/";
 
-    /** It copies and restores everything. */
+    /** The operators' identity. Backup and restore need access to everything. */
     private static final Caller CALLER = new Caller(NAME, "", List.of("system:masters"), Map.of());
 
-    /** Where snapshots of etcd are restored for a test. */
+    /** The scratch directory for test restores of etcd snapshots. */
     private static final Path SCRATCH = Path.of(System.getProperty("java.io.tmpdir"));
 
     private static final int RUNS = 1;
@@ -82,7 +82,7 @@ final class RunningOperators implements AutoCloseable {
         this.meters = meters;
     }
 
-    /** With which the operator comes. It lasts as long as the process. */
+    /** Returns the operators' bearer token, which is valid for the life of the process. */
     StaticToken token() {
         return new StaticToken(token, CALLER);
     }
@@ -125,7 +125,10 @@ final class RunningOperators implements AutoCloseable {
         }
     }
 
-    /** Without a client, which would cost each start a second of processor time and keep its threads. */
+    /**
+     * Applies manifests directly to the registry. A client would add a second of CPU time to each start and keep
+     * threads alive.
+     */
     private static void apply(Registry registry, String manifests) {
         try {
             for (YamlBody each : YamlBody.readAll(manifests.getBytes(StandardCharsets.UTF_8))) {

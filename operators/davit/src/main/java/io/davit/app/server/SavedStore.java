@@ -18,7 +18,7 @@ import java.nio.file.Path;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
-/** Has the store of this server saved by those who take snapshots on a schedule. */
+/** Exposes the embedded store to the snapshot operator for scheduled snapshots. */
 record SavedStore(EmbeddedStore store) implements OwnStore {
 
     private static final int PAGE = 500;
@@ -42,7 +42,7 @@ record SavedStore(EmbeddedStore store) implements OwnStore {
         }
     }
 
-    /** Of all keys with their values and revisions. */
+    /** Returns a hash of all keys with their values and revisions. */
     private static int hash(EmbeddedStore copy) {
         CRC32C hash = new CRC32C();
         @Nullable String last = null;

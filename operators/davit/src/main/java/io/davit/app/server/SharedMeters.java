@@ -7,7 +7,10 @@ import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import org.jspecify.annotations.Nullable;
 
-/** What controllers and operators in the server's process count. The server's own page shows it, so there can be only one registry. */
+/**
+ * The meter registry for in-process controllers and operators. There is only one, because the server's metrics endpoint
+ * exposes it.
+ */
 final class SharedMeters {
 
     private @Nullable MeterRegistry registry;

@@ -5,10 +5,10 @@ import io.davit.storage.etcd.EtcdOptions;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a server shares its objects with others: on etcd.
+ * The settings for sharing an etcd store with other servers.
  *
- * @param etcd null for the etcd that the server brings itself, as a member of a cluster
- * @param member that one; null for none
- * @param leases by which one of the servers acts
+ * @param etcd the external etcd; null if the server runs its own etcd member
+ * @param member the settings for that member; null for external etcd
+ * @param leases the leader election settings
  */
 public record Sharing(@Nullable EtcdOptions etcd, @Nullable MemberSettings member, LeaderLeases leases) {}

@@ -18,10 +18,10 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Writes what one store has into another one, which is empty and whose revisions go on after those of the first.
+ * Copies a store into an empty one, whose revisions continue after those of the source.
  *
- * <p>At the end it forgets how the copies came to be. A client that goes on watching from the revision that it knew is then told to list again, and never sees
- * a revision twice.
+ * <p>The destination is compacted at the end. A client that resumes a watch from an old revision therefore has to
+ * relist, and never sees a revision twice.
  */
 public final class StoreCopy {
 
@@ -30,11 +30,11 @@ public final class StoreCopy {
 
     private StoreCopy() {}
 
-    /** Copies what a data directory has; tells how many objects that are. */
+    /** Copies a data directory's store to etcd and returns the number of objects. */
     public static long toEtcd(Path directory, EtcdStore etcd) {
         try (Store store = EmbeddedStore.open(directory)) {
             if (!etcd.list("", null, 1, 0).entries().isEmpty()) {
-                throw new Problem("etcd has objects under this prefix already: choose another with --etcd-prefix,"
+                throw new Problem("etcd already has objects under this prefix: choose another with --etcd-prefix,"
                         + " or delete them (etcdctl del --prefix)");
             }
             etcd.raise(store.revision());
@@ -42,7 +42,7 @@ public final class StoreCopy {
         }
     }
 
-    /** How many objects there are. */
+    /** Copies all objects and returns their number. */
     public static long copy(Store from, Store to) {
         long copied = 0;
         AtomicBoolean changed = new AtomicBoolean();
@@ -65,13 +65,13 @@ public final class StoreCopy {
             from.catchUp();
         } catch (ExecutionException e) {
             Throwable cause = e.getCause() == null ? e : e.getCause();
-            throw new Problem("the copy is not whole: " + Problem.describe(cause), e);
+            throw new Problem("the copy is incomplete: " + Problem.describe(cause), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new Problem("the copy is not whole: it was interrupted", e);
+            throw new Problem("the copy is incomplete: it was interrupted", e);
         }
         if (changed.get()) {
-            throw new Problem("the copy is not whole: somebody has written to the source meanwhile; stop all servers");
+            throw new Problem("the copy is incomplete: the source was modified during the copy; stop all servers");
         }
         to.compact(to.revision());
         return copied;
@@ -79,7 +79,7 @@ public final class StoreCopy {
 
     private static void write(Store to, Entry entry) {
         if (!(to.compareAndSet(entry.key(), 0, entry.value()) instanceof Outcome.Committed)) {
-            throw new Problem("somebody else writes to it: " + entry.key() + " is there already");
+            throw new Problem("another process is writing to the destination: " + entry.key() + " already exists");
         }
     }
 }

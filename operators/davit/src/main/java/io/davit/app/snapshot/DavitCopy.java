@@ -18,10 +18,10 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** A copy of Davit's own store, which is opened as a server would. */
+/** A snapshot of Davit's embedded store, opened in the same way as by a server. */
 final class DavitCopy implements Snapshot {
 
-    /** Says whose directory it is. */
+    /** The file that identifies a directory as a Davit store. */
     private static final String FORMAT = "format";
 
     private static final int PAGE = 500;
@@ -29,7 +29,7 @@ final class DavitCopy implements Snapshot {
     private final Path path;
     private final EmbeddedStore store;
 
-    /** What is there only as long as the snapshot is open. */
+    /** A temporary directory that is deleted when the snapshot is closed. */
     private final @Nullable Path unpacked;
 
     private DavitCopy(Path path, EmbeddedStore store, @Nullable Path unpacked) {
@@ -44,7 +44,7 @@ final class DavitCopy implements Snapshot {
                 return new DavitCopy(directory, EmbeddedStore.open(place), null);
             }
         }
-        throw new SnapshotException(directory + " is no snapshot of Davit, nor its data directory");
+        throw new SnapshotException(directory + " is neither a Davit snapshot nor a Davit data directory");
     }
 
     static DavitCopy unpacked(Path archive) throws IOException {
@@ -52,7 +52,7 @@ final class DavitCopy implements Snapshot {
         try (InputStream in = Files.newInputStream(archive)) {
             Archive.read(in, place);
             if (Files.notExists(place.resolve(FORMAT))) {
-                throw new SnapshotException(archive + " is an archive, but not of Davit");
+                throw new SnapshotException(archive + " is an archive, but not a Davit snapshot");
             }
             return new DavitCopy(archive, EmbeddedStore.open(place), place);
         } catch (IOException | RuntimeException e) {
@@ -66,14 +66,14 @@ final class DavitCopy implements Snapshot {
         return store.revision();
     }
 
-    /** Opening has checked that nothing is missing. Reading checks the sums of all blocks. */
+    /** Opening has already checked for missing data; reading everything verifies all block checksums. */
     @Override
     public List<String> verify() {
         try {
             read(0, entry -> {});
             return List.of();
         } catch (StoreException e) {
-            return List.of(path + " is damaged: " + e.getMessage());
+            return List.of(path + " is corrupt: " + e.getMessage());
         }
     }
 
@@ -120,7 +120,7 @@ final class DavitCopy implements Snapshot {
 
     private byte[] value(String key, long revision) {
         return (revision == 0 ? store.get(key) : store.get(key, revision))
-                .orElseThrow(() -> new SnapshotException(key + " is gone from " + path))
+                .orElseThrow(() -> new SnapshotException(key + " is missing from " + path))
                 .value();
     }
 }

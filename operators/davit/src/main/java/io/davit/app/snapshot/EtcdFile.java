@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** A snapshot of etcd. */
+/** An etcd snapshot file. */
 final class EtcdFile implements Snapshot {
 
     private final Path path;

@@ -11,14 +11,14 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which object is kept under which key. Davit and kube-apiserver differ in a few resources, and the beginning of all keys can be chosen
- * ({@code --etcd-prefix}): it is found by the namespaces that every cluster has.
+ * Maps storage keys to objects. Davit and kube-apiserver differ for a few resources, and the key prefix is configurable
+ * ({@code --etcd-prefix}), so it is detected from the namespaces that every cluster has.
  */
 final class KeyLayout {
 
     private static final List<String> LANDMARKS = List.of("/namespaces/default", "/namespaces/kube-system");
 
-    /** Where kube-apiserver has resources that it once called otherwise. */
+    /** The legacy key paths that kube-apiserver still uses for renamed resources. */
     private static final Map<String, String> OLD_PLACES = Map.of(
             "services/specs", "services",
             "services/endpoints", "endpoints",
@@ -34,7 +34,9 @@ final class KeyLayout {
         definitions.forEach(each -> builtIn.putIfAbsent(each.plural(), each.groupResource()));
     }
 
-    /** @param keys all, or at least the {@linkplain #isLandmark landmarks} */
+    /**
+     * @param keys all keys, or at least the {@linkplain #isLandmark landmarks}
+     */
     static KeyLayout of(Collection<String> keys, List<ResourceDefinition> definitions) {
         String root = keys.stream()
                 .flatMap(key -> LANDMARKS.stream()
@@ -45,12 +47,12 @@ final class KeyLayout {
         return new KeyLayout(root, definitions);
     }
 
-    /** Whether a key tells where all keys begin. */
+    /** Returns whether the key prefix can be derived from this key. */
     static boolean isLandmark(String key) {
         return LANDMARKS.stream().anyMatch(key::endsWith);
     }
 
-    /** Empty for what is no object, such as ranges of addresses. */
+    /** Returns the object stored under a key, or empty for other data such as IP allocation ranges. */
     Optional<ObjectName> name(String key) {
         if (!key.startsWith(root)) {
             return Optional.empty();

@@ -4,9 +4,9 @@ import io.davit.model.GroupResource;
 import java.util.Comparator;
 
 /**
- * What an object is known by.
+ * Identifies an object by resource, namespace and name.
  *
- * @param namespace empty for one that is in none
+ * @param namespace empty for a cluster-scoped object
  */
 public record ObjectName(GroupResource resource, String namespace, String name) implements Comparable<ObjectName> {
 
@@ -15,7 +15,7 @@ public record ObjectName(GroupResource resource, String namespace, String name) 
             .thenComparing(ObjectName::namespace)
             .thenComparing(ObjectName::name);
 
-    /** Whether its values are not to be shown. */
+    /** Returns whether the object's values must be redacted. */
     public boolean isSecret() {
         return resource.equals(new GroupResource("", "secrets"));
     }
@@ -25,7 +25,7 @@ public record ObjectName(GroupResource resource, String namespace, String name) 
         return ORDER.compare(this, other);
     }
 
-    /** As messages name it: {@code deployments.apps/shop/web}. */
+    /** Returns the name used in messages, such as {@code deployments.apps/shop/web}. */
     @Override
     public String toString() {
         return resource + "/" + (namespace.isEmpty() ? "" : namespace + "/") + name;

@@ -5,7 +5,10 @@ import java.util.List;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** An object as somebody would write it for {@code kubectl apply}: without what a cluster sets itself, and would refuse or ignore. */
+/**
+ * Prepares a stored object for {@code kubectl apply} by removing the server-populated fields, which would be rejected
+ * or ignored.
+ */
 public final class PlainObject {
 
     private static final List<String> BOOKKEEPING = List.of(
@@ -17,18 +20,20 @@ public final class PlainObject {
             "resourceVersion",
             "selfLink",
             "uid",
-            // Owners that are made anew have other uids, and without its owner an object is deleted at once.
+            // Recreated owners have new UIDs, so the garbage collector would delete the object immediately.
             "ownerReferences");
     private static final List<String> ANNOTATIONS =
             List.of("kubectl.kubernetes.io/last-applied-configuration", "deployment.kubernetes.io/revision");
     private static final List<String> LABELS_OF_JOBS = List.of("controller-uid", "batch.kubernetes.io/controller-uid");
 
-    /** No base64, so that nobody applies it by mistake. */
+    /** Deliberately invalid base64, so that it cannot be applied by mistake. */
     private static final String HIDDEN = "(hidden)";
 
     private PlainObject() {}
 
-    /** @param hide whether values of a Secret are left out */
+    /**
+     * @param hide whether to redact Secret values
+     */
     public static ObjectNode of(ObjectName name, ObjectNode stored, boolean hide) {
         ObjectNode plain = stored.deepCopy();
         plain.remove("status");
@@ -46,7 +51,7 @@ public final class PlainObject {
         return plain;
     }
 
-    /** Addresses and the like that the object was given, and that somebody else may have now. */
+    /** Removes allocated values such as cluster IPs, which another object may hold by now. */
     private static void removeGiven(ObjectName name, ObjectNode spec) {
         switch (name.resource().toString()) {
             case "pods" -> spec.remove("nodeName");
@@ -70,7 +75,7 @@ public final class PlainObject {
                 }
             }
             default -> {
-                // nothing was given
+                // nothing was allocated
             }
         }
     }

@@ -10,12 +10,12 @@ import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Finds definitions of resources by what a person calls them. */
+/** Resolves resource names typed by a user to resource definitions. */
 final class ResourceWords {
 
     private ResourceWords() {}
 
-    /** The first that has the name; a plural counts before a singular, and that before a short name. */
+    /** Returns the first match. A plural beats a singular, which beats a short name. */
     static Optional<ResourceDefinition> find(String asked, List<ResourceDefinition> among) {
         ResourceWord word = new ResourceWord(asked);
         return among.stream()
@@ -29,7 +29,7 @@ final class ResourceWords {
         return word.rank(resource.plural(), resource.singular(), resource.kind().kind(), resource.shortNames());
     }
 
-    /** The versions of a CustomResourceDefinition. */
+    /** Returns a definition for each version of a CRD. */
     static List<ResourceDefinition> defined(ObjectNode definition) {
         JsonNode spec = definition.path("spec");
         JsonNode names = spec.path("names");

@@ -9,13 +9,14 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** A copy of all keys of a cluster, with some of their past. */
+/** A snapshot of all of a cluster's keys, including some history. */
 public sealed interface Snapshot extends AutoCloseable permits EtcdFile, DavitCopy {
 
     /**
-     * Opens a file of etcd, a directory that {@code davit snapshot save} wrote, or the data directory of a Davit that has stopped.
+     * Opens an etcd snapshot file, a directory written by {@code davit snapshot save}, or the data directory of a
+     * stopped server.
      *
-     * @throws SnapshotException when it is none of these
+     * @throws SnapshotException if the path is none of these
      */
     static Snapshot open(Path path) {
         if (Files.notExists(path)) {
@@ -31,24 +32,24 @@ public sealed interface Snapshot extends AutoCloseable permits EtcdFile, DavitCo
         }
     }
 
-    /** The newest revision. */
+    /** Returns the latest revision. */
     long revision();
 
-    /** All that is wrong with it, a sentence each; nothing when it is whole. */
+    /** Returns one message per problem found; empty if the snapshot is intact. */
     List<String> verify();
 
     /**
-     * The keys that are wanted, in order, with their values at a revision.
+     * Returns the matching keys in order, with their values at a revision.
      *
-     * @param revision 0 for the newest
-     * @throws SnapshotException when the snapshot does not have it
+     * @param revision 0 for the latest
+     * @throws SnapshotException if the snapshot does not contain the revision
      */
     List<StoredValue> values(Predicate<String> wanted, long revision);
 
     @Override
     void close();
 
-    /** Whether it is a copy of Davit as one file: a zip archive. */
+    /** Returns whether the file is a zip archive, the single-file form of a Davit snapshot. */
     private static boolean isArchive(Path file) throws IOException {
         byte[] zip = {'P', 'K', 3, 4};
         try (InputStream in = Files.newInputStream(file)) {

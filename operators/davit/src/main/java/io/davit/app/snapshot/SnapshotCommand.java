@@ -27,12 +27,12 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code davit snapshot}: copies of everything that a server keeps. */
+/** {@code davit snapshot}: saves, restores and inspects snapshots of a server's store. */
 @Command(
         name = "snapshot",
         description = {
-            "Saves a copy of all objects and their history while the server runs, and puts one back.",
-            "Checks and reads such copies, and snapshots of etcd, without a server."
+            "Saves all objects and their history from a running server, and restores them.",
+            "Verifies and inspects Davit and etcd snapshots offline."
         },
         mixinStandardHelpOptions = true,
         subcommands = {
@@ -51,7 +51,8 @@ public final class SnapshotCommand implements Runnable {
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "say what to do: save, restore, verify, list, get or diff");
+        throw new ParameterException(
+                spec.commandLine(), "missing subcommand: save, restore, verify, list, get or diff");
     }
 
     @Command(
@@ -59,7 +60,7 @@ public final class SnapshotCommand implements Runnable {
             description = "Saves a snapshot of a running server into a new directory.",
             footer = {
                 "",
-                "It holds all objects, Secrets among them: only you can read the directory. Only an administrator may take it."
+                "The snapshot contains all objects, including Secrets, so only you can read the directory. Requires administrator permissions."
             },
             mixinStandardHelpOptions = true)
     void save(
@@ -76,7 +77,7 @@ public final class SnapshotCommand implements Runnable {
             Path ofEtcd = directory.resolve(EtcdStore.SNAPSHOT);
             if (Files.exists(ofEtcd)) {
                 say("Saved a snapshot of the etcd behind " + access.server() + " as " + ofEtcd
-                        + ": etcdutl snapshot restore puts it back");
+                        + ": restore it with etcdutl snapshot restore");
                 saved = true;
                 return;
             }
@@ -86,7 +87,7 @@ public final class SnapshotCommand implements Runnable {
             say("Saved revision " + revision(directory) + " of " + access.server() + " into " + directory);
             saved = true;
         } catch (IOException e) {
-            throw new Problem("the snapshot did not arrive whole: " + e.getMessage() + ": try again", e);
+            throw new Problem("the snapshot download is incomplete: " + e.getMessage() + ": try again", e);
         } finally {
             if (!saved) {
                 Archive.delete(directory);
@@ -96,24 +97,25 @@ public final class SnapshotCommand implements Runnable {
 
     @Command(
             name = "restore",
-            description = "Puts a snapshot in the place of what a data directory holds. The server must not run.",
-            footer = {"", "What was there is kept, and the path to it is printed. Certificates stay as they are."},
+            description = "Replaces the store in a data directory with a snapshot. The server must be stopped.",
+            footer = {"", "The previous store is kept, and its path is printed. Certificates are not changed."},
             mixinStandardHelpOptions = true)
     void restore(
-            @Parameters(paramLabel = "SNAPSHOT", description = "The directory that it was saved into.") Path snapshot,
-            @Option(names = "--data", paramLabel = "DIR", description = "As for davit up (default: .davit).") @Nullable
+            @Parameters(paramLabel = "SNAPSHOT", description = "The snapshot directory.") Path snapshot,
+            @Option(names = "--data", paramLabel = "DIR", description = "The data directory (default: .davit).")
+                    @Nullable
                     Path data) {
         Logging.verbosity(0);
         try (DataDirectory directory = DataDirectory.open(data == null ? DefaultPaths.DATA : data, "--data")) {
             EmbeddedStore.Restored restored = EmbeddedStore.restore(snapshot, directory.store());
             say("Restored revision " + restored.revision() + " from " + snapshot);
             if (restored.replaced() != null) {
-                say("What was there before is kept in " + restored.replaced());
+                say("The previous store was moved to " + restored.replaced());
             }
         }
     }
 
-    /** To open it is also to check it. */
+    /** Returns the snapshot's revision. Opening it also validates it. */
     private static long revision(Path snapshot) {
         try (EmbeddedStore store = EmbeddedStore.open(snapshot)) {
             return store.revision();
@@ -130,7 +132,7 @@ public final class SnapshotCommand implements Runnable {
         try {
             Files.createDirectory(directory, mine);
         } catch (FileAlreadyExistsException e) {
-            throw new Problem(directory + " exists already: name a new directory", e);
+            throw new Problem(directory + " already exists: specify a new directory", e);
         } catch (IOException e) {
             throw new Problem("cannot create " + directory + ": " + DataDirectory.describe(e), e);
         }

@@ -12,22 +12,28 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code davit snapshot diff}: what has changed between two snapshots. */
+/** {@code davit snapshot diff}: compares two snapshots. */
 @Command(
         name = "diff",
         description =
-                "Tells which objects came, went and changed from one snapshot to another; of a named one also the values."
-                        + " Those of Secrets are not shown.",
+                "Lists the objects added, removed and changed between two snapshots. For a named object, also shows the values, except for Secrets.",
         mixinStandardHelpOptions = true)
 final class SnapshotDiffCommand implements Runnable {
 
-    @Parameters(index = "0", paramLabel = "OLD", description = "A snapshot of etcd, or what davit snapshot save wrote.")
+    @Parameters(
+            index = "0",
+            paramLabel = "OLD",
+            description = "An etcd snapshot, or the output of davit snapshot save.")
     private Path old = Path.of("");
 
-    @Parameters(index = "1", paramLabel = "NEW", description = "A later one.")
+    @Parameters(index = "1", paramLabel = "NEW", description = "A later snapshot.")
     private Path now = Path.of("");
 
-    @Parameters(index = "2", arity = "0..1", paramLabel = "RESOURCE", description = "As for kubectl (default: all).")
+    @Parameters(
+            index = "2",
+            arity = "0..1",
+            paramLabel = "RESOURCE",
+            description = "The resource type, as for kubectl (default: all).")
     private @Nullable String resource;
 
     @Parameters(index = "3", arity = "0..1", paramLabel = "NAME", description = "Only this object.")
@@ -36,7 +42,7 @@ final class SnapshotDiffCommand implements Runnable {
     @Option(
             names = {"-n", "--namespace"},
             paramLabel = "NAMESPACE",
-            description = "Only what is in this one (default: all; of a named object: default).")
+            description = "Only objects in this namespace (default: all, or default for a named object).")
     private @Nullable String namespace;
 
     @Spec

@@ -8,7 +8,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import tools.jackson.databind.node.ObjectNode;
 
-/** What has changed from one snapshot to another. */
+/** Computes the differences between two snapshots. */
 public final class SnapshotDifferences {
 
     private static final int MOST_FIELDS = 5;
@@ -28,7 +28,10 @@ public final class SnapshotDifferences {
         this.out = out;
     }
 
-    /** Tells a line for each object that came ({@code +}), went ({@code -}) or changed ({@code ~}), and then how many did. */
+    /**
+     * Prints a line for each added ({@code +}), removed ({@code -}) or changed ({@code ~}) object, followed by the
+     * totals.
+     */
     public void tell(Predicate<ObjectName> wanted) {
         TreeSet<ObjectName> names = new TreeSet<>(before.all().keySet());
         names.addAll(after.all().keySet());
@@ -36,7 +39,7 @@ public final class SnapshotDifferences {
         out.accept(added + " added, " + removed + " removed, " + changed + " changed");
     }
 
-    /** Tells a line for each field of one object, with its values. */
+    /** Prints a line for each changed field of one object, with its values. */
     public void tellFields(ObjectName name) {
         if (before.all().containsKey(name) != after.all().containsKey(name)) {
             tellObject(name);

@@ -2,7 +2,7 @@ package io.davit.app.snapshot;
 
 import io.davit.app.cli.Problem;
 
-/** What was asked for is not in a snapshot, or cannot be read there. The message says so in one sentence. */
+/** Thrown when the requested data is missing from a snapshot or cannot be read. */
 public final class SnapshotException extends Problem {
 
     private static final long serialVersionUID = 1L;

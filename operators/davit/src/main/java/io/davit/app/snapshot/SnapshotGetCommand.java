@@ -10,10 +10,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code davit snapshot get}: one object of a snapshot. */
+/** {@code davit snapshot get}: prints one object from a snapshot. */
 @Command(
         name = "get",
-        description = "Prints an object of a snapshot as YAML that kubectl apply takes.",
+        description = "Prints an object from a snapshot as YAML for kubectl apply.",
         footer = {"", "For example: davit snapshot get backup.db deployment web -n shop | kubectl apply -f -"},
         mixinStandardHelpOptions = true)
 final class SnapshotGetCommand implements Runnable {
@@ -21,10 +21,13 @@ final class SnapshotGetCommand implements Runnable {
     @Parameters(
             index = "0",
             paramLabel = "FILE",
-            description = "A snapshot of etcd, or what davit snapshot save wrote.")
+            description = "An etcd snapshot, or the output of davit snapshot save.")
     private Path file = Path.of("");
 
-    @Parameters(index = "1", paramLabel = "RESOURCE", description = "As for kubectl; also custom resources.")
+    @Parameters(
+            index = "1",
+            paramLabel = "RESOURCE",
+            description = "The resource type, as for kubectl; custom resources are supported.")
     private String resource = "";
 
     @Parameters(index = "2", paramLabel = "NAME")
@@ -33,13 +36,13 @@ final class SnapshotGetCommand implements Runnable {
     @Option(
             names = {"-n", "--namespace"},
             paramLabel = "NAMESPACE",
-            description = "Where it is (default: default).")
+            description = "The object's namespace (default: default).")
     private String namespace = "default";
 
-    @Option(names = "--at", paramLabel = "REVISION", description = "As it was at this revision (default: the newest).")
+    @Option(names = "--at", paramLabel = "REVISION", description = "The revision to read (default: the latest).")
     private long at;
 
-    @Option(names = "--show-secrets", description = "Prints the values of a Secret, too.")
+    @Option(names = "--show-secrets", description = "Also prints Secret values.")
     private boolean showSecrets;
 
     @Spec

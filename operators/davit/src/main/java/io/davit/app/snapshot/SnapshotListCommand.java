@@ -18,30 +18,34 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code davit snapshot list}: what a snapshot holds. */
+/** {@code davit snapshot list}: lists a snapshot's contents. */
 @Command(
         name = "list",
         description =
-                "Tells how many objects of each resource are in a snapshot, and how large they are; or all objects of one.",
+                "Shows the object count and size of each resource type in a snapshot, or lists the objects of one type.",
         mixinStandardHelpOptions = true)
 final class SnapshotListCommand implements Runnable {
 
     @Parameters(
             index = "0",
             paramLabel = "FILE",
-            description = "A snapshot of etcd, or what davit snapshot save wrote.")
+            description = "An etcd snapshot, or the output of davit snapshot save.")
     private Path file = Path.of("");
 
-    @Parameters(index = "1", arity = "0..1", paramLabel = "RESOURCE", description = "As for kubectl (default: all).")
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            paramLabel = "RESOURCE",
+            description = "The resource type, as for kubectl (default: all).")
     private @Nullable String resource;
 
     @Option(
             names = {"-n", "--namespace"},
             paramLabel = "NAMESPACE",
-            description = "Only what is in this one (default: all).")
+            description = "Only objects in this namespace (default: all).")
     private @Nullable String namespace;
 
-    @Option(names = "--at", paramLabel = "REVISION", description = "As it was at this revision (default: the newest).")
+    @Option(names = "--at", paramLabel = "REVISION", description = "The revision to read (default: the latest).")
     private long at;
 
     @Spec
@@ -76,7 +80,7 @@ final class SnapshotListCommand implements Runnable {
         return rows;
     }
 
-    /** The largest first. */
+    /** Returns one row per resource, largest first. */
     private List<List<String>> counts(StoredObjects objects) {
         Map<String, Count> counts = new HashMap<>();
         objects.all().forEach((name, value) -> {

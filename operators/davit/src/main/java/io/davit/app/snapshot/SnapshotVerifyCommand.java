@@ -11,15 +11,14 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code davit snapshot verify}: whether a snapshot is whole. */
+/** {@code davit snapshot verify}: checks a snapshot's integrity. */
 @Command(
         name = "verify",
-        description =
-                "Checks every byte of a snapshot, and tells what is damaged. The exit code is 1 when anything is.",
+        description = "Verifies every byte of a snapshot and reports corruption. The exit code is 1 if any is found.",
         mixinStandardHelpOptions = true)
 final class SnapshotVerifyCommand implements Callable<Integer> {
 
-    @Parameters(paramLabel = "FILE", description = "A snapshot of etcd, or what davit snapshot save wrote.")
+    @Parameters(paramLabel = "FILE", description = "An etcd snapshot, or the output of davit snapshot save.")
     private Path file = Path.of("");
 
     @Spec
@@ -33,7 +32,7 @@ final class SnapshotVerifyCommand implements Callable<Integer> {
             List<String> findings = snapshot.verify();
             findings.forEach(out::println);
             if (findings.isEmpty()) {
-                out.println(file + " is whole, up to revision " + snapshot.revision());
+                out.println(file + " is intact, up to revision " + snapshot.revision());
             }
             out.flush();
             return findings.isEmpty() ? ExitCode.OK : ExitCode.SOFTWARE;

@@ -7,19 +7,21 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
-/** How API servers keep objects: as JSON, in protobuf, or encrypted. */
+/** Decodes objects from an API server's storage formats, JSON and protobuf, and detects encrypted ones. */
 final class StoredForm {
 
     private static final String ENCRYPTED = "k8s:enc:";
 
-    /** The provider, its version and the name of the key end with a colon each. */
+    /** The number of colon-terminated fields in the encryption prefix: provider, version and key name. */
     private static final int WORDS = 3;
 
     private static final int LONGEST = 200;
 
     private StoredForm() {}
 
-    /** @throws SnapshotException when it cannot be read, saying why */
+    /**
+     * @throws SnapshotException if the value cannot be decoded
+     */
     static ObjectNode read(ObjectName name, StoredValue value) {
         byte[] bytes = value.bytes().get();
         Optional<String> provider = provider(bytes);
@@ -34,7 +36,7 @@ final class StoredForm {
         }
     }
 
-    /** Who encrypted the bytes, such as {@code aesgcm:v1:key1}; empty when nobody did. */
+    /** Returns the encryption provider, such as {@code aesgcm:v1:key1}, or empty if the value is not encrypted. */
     private static Optional<String> provider(byte[] bytes) {
         String start = new String(bytes, 0, Math.min(bytes.length, LONGEST), StandardCharsets.ISO_8859_1);
         if (!start.startsWith(ENCRYPTED)) {

@@ -13,7 +13,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The objects of a snapshot at a revision. */
+/** The objects in a snapshot at a revision. */
 public final class StoredObjects {
 
     private static final GroupResource DEFINITIONS =
@@ -33,7 +33,7 @@ public final class StoredObjects {
         return of(snapshot, path, key -> true, revision);
     }
 
-    /** Those of a name, in all namespaces and of all resources, with the definitions of custom resources. */
+    /** Loads only the CRDs and the objects with the given name, across all namespaces and resources. */
     public static StoredObjects named(Snapshot snapshot, Path path, String name, long revision) {
         return of(
                 snapshot,
@@ -63,25 +63,25 @@ public final class StoredObjects {
         return all;
     }
 
-    /** What is kept beside objects, such as ranges of addresses. */
+    /** Returns the values that are not objects, such as IP allocation ranges. */
     public List<StoredValue> others() {
         return others;
     }
 
     /**
-     * The resource that a person calls so, as for kubectl.
+     * Resolves a resource name as kubectl does.
      *
-     * @throws SnapshotException when there is none
+     * @throws SnapshotException if there is no such resource
      */
     public GroupResource resource(String asked) {
         return keptAs(definition(asked));
     }
 
     /**
-     * Finds an object by words.
+     * Resolves command-line arguments to an object name.
      *
-     * @param namespace counts only where the resource has namespaces
-     * @throws SnapshotException when there is no such resource
+     * @param namespace ignored for cluster-scoped resources
+     * @throws SnapshotException if there is no such resource
      */
     public ObjectName name(String resource, String namespace, String name) {
         ResourceDefinition definition = definition(resource);
@@ -89,9 +89,9 @@ public final class StoredObjects {
     }
 
     /**
-     * Reads an object, whatever form it is kept in.
+     * Reads and decodes an object.
      *
-     * @throws SnapshotException when it is not there or cannot be read, saying why
+     * @throws SnapshotException if the object is missing or cannot be decoded
      */
     public ObjectNode read(ObjectName name) {
         StoredValue value = all.get(name);
@@ -108,7 +108,7 @@ public final class StoredObjects {
                 .map(ObjectName::namespace)
                 .limit(5)
                 .collect(Collectors.joining(", "));
-        return namespaces.isEmpty() ? "" : "; there is one of that name in namespace " + namespaces;
+        return namespaces.isEmpty() ? "" : "; an object with that name exists in namespace " + namespaces;
     }
 
     private ResourceDefinition definition(String asked) {
@@ -117,7 +117,10 @@ public final class StoredObjects {
                 .orElseThrow(() -> new SnapshotException(path + " has no resource type \"" + asked + "\""));
     }
 
-    /** Events and their like are in two groups, but kept in one place. */
+    /**
+     * Returns the resource under which objects are stored. Some, such as Events, are served in two groups but stored
+     * once.
+     */
     private GroupResource keptAs(ResourceDefinition definition) {
         return builtIn.stream()
                 .filter(each -> !definition.custom() && each.plural().equals(definition.plural()))

@@ -3,10 +3,10 @@ package io.davit.app.snapshot;
 import java.util.function.Supplier;
 
 /**
- * What is kept under a key.
+ * A key and its value.
  *
- * @param revision when it was written last
- * @param size how many bytes there are
- * @param bytes reads them
+ * @param revision the revision of the last modification
+ * @param size the value's size in bytes
+ * @param bytes loads the value
  */
 public record StoredValue(String key, long revision, int size, Supplier<byte[]> bytes) {}

@@ -1,4 +1,4 @@
-/** Looks into snapshots of clusters, of Davit and of etcd, without a server. */
+/** Inspects Davit and etcd snapshots offline. */
 @NullMarked
 package io.davit.app.snapshot;
 

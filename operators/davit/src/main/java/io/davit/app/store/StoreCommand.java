@@ -16,10 +16,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** {@code davit store}: where a server keeps its objects. */
+/** {@code davit store}: migrates objects between the embedded store and etcd. */
 @Command(
         name = "store",
-        description = "Moves all objects from a data directory to etcd, or back.",
+        description = "Migrates all objects between a data directory and etcd.",
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "copy")
 public final class StoreCommand implements Runnable {
@@ -29,31 +29,30 @@ public final class StoreCommand implements Runnable {
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "say what to do: copy");
+        throw new ParameterException(spec.commandLine(), "missing subcommand: copy");
     }
 
     @Command(
             name = "copy",
-            description = "Copies all objects into a store that is empty. No server may run on either.",
+            description = "Copies all objects into an empty store. No server may be running on either side.",
             footer = {
                 "",
-                "One side is a data directory, the other the URLs of an etcd cluster. Clients go on with the same"
-                        + " objects: those that watch are told to list again."
+                "One side is a data directory, the other the URLs of an etcd cluster. Clients see the same objects afterwards; watchers have to relist."
             },
             mixinStandardHelpOptions = true)
     void copy(
-            @Option(names = "--from", required = true, paramLabel = "DIR|URL", description = "What to copy.")
-                    String from,
-            @Option(names = "--to", required = true, paramLabel = "DIR|URL", description = "Where to.") String to,
+            @Option(names = "--from", required = true, paramLabel = "DIR|URL", description = "The source.") String from,
+            @Option(names = "--to", required = true, paramLabel = "DIR|URL", description = "The destination.")
+                    String to,
             @Mixin EtcdAccess access) {
         Logging.verbosity(0);
         if (isUrl(from) == isUrl(to)) {
             throw new ParameterException(
-                    spec.commandLine(), "one of --from and --to must be a data directory, the other URLs of etcd");
+                    spec.commandLine(), "one of --from and --to must be a data directory, and the other etcd URLs");
         }
         String path = isUrl(from) ? to : from;
         if (!isUrl(from) && !Files.isDirectory(Path.of(from, "store"))) {
-            throw new ParameterException(spec.commandLine(), "--from: " + from + " has no objects of a server");
+            throw new ParameterException(spec.commandLine(), "--from: " + from + " contains no Davit store");
         }
         try (DataDirectory directory = DataDirectory.open(Path.of(path), isUrl(from) ? "--to" : "--from");
                 EtcdStore etcd = EtcdStore.open(access.to(isUrl(from) ? from : to))) {

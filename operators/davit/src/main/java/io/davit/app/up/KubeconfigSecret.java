@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Option;
 import tools.jackson.databind.node.ObjectNode;
 
-/** For a Davit in a pod: keeps the administrator's kubeconfig in a Secret of the cluster around it. */
+/** Publishes the admin kubeconfig to a Secret in the host cluster when Davit runs in a pod. */
 public final class KubeconfigSecret {
 
     private static final Duration PERIOD = Duration.ofMinutes(1);
@@ -26,26 +26,26 @@ public final class KubeconfigSecret {
     @Option(
             names = "--kubeconfig-secret",
             paramLabel = "NAME",
-            description = "In a pod: keeps the administrator's kubeconfig in this Secret of the pod's namespace, too.")
+            description = "In a pod: also stores the admin kubeconfig in this Secret in the pod's namespace.")
     private @Nullable String name;
 
     @Option(
             names = "--kubeconfig-secret-server",
             paramLabel = "URL",
-            description = "How the readers of that Secret reach the server, such as by its Service.")
+            description = "The server URL to write to that Secret, such as that of the server's Service.")
     private @Nullable URI server;
 
-    /** Fails before anything is opened where the flags can't work. */
+    /** Validates the flags before anything is opened. */
     void check() {
         if ((name == null) != (server == null)) {
-            throw new Problem("--kubeconfig-secret and --kubeconfig-secret-server go together: give both, or none");
+            throw new Problem("--kubeconfig-secret and --kubeconfig-secret-server must be specified together");
         }
         if (name != null) {
             var _ = Access.ofPod();
         }
     }
 
-    /** Writes the Secret now, and again whenever the file has changed. */
+    /** Writes the Secret now, and again whenever the file changes. */
     void follow(Path kubeconfig) {
         if (name != null && server != null) {
             String secret = name;
@@ -66,7 +66,7 @@ public final class KubeconfigSecret {
                 }
             } catch (RuntimeException e) {
                 LoggerFactory.getLogger(KubeconfigSecret.class)
-                        .warn("cannot write the Secret {}, and will try again: {}", name, Problem.describe(e));
+                        .warn("cannot write Secret {}, retrying: {}", name, Problem.describe(e));
                 pause = AFTER_FAILURE;
             }
             try {

@@ -27,7 +27,8 @@ import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Parameters;
 
 /**
- * {@code davit train}: starts, serves each kind of request, and stops, so that the JVM can keep in its AOT cache what that loaded and learned.
+ * {@code davit train}: the training run for the JVM's AOT cache. Starts a server, serves each kind of request, and
+ * stops.
  *
  * @see <a href="https://openjdk.org/jeps/514">JEP 514</a>
  */
@@ -69,7 +70,7 @@ public final class TrainCommand implements Callable<Integer> {
         return ExitCode.OK;
     }
 
-    /** By the command line, so that the cache has all that a start needs. */
+    /** Starts the server through the command line, so that the cache covers the real startup path. */
     private static Launch up(String... flags) {
         UpCommand up = new UpCommand();
         var _ = new CommandLine(up).parseArgs(flags);
@@ -98,7 +99,7 @@ public final class TrainCommand implements Callable<Integer> {
         send(client, "DELETE", NAMESPACE + "/configmaps/c0", "");
     }
 
-    /** Until the Deployment has come alive: then all that takes part has run. */
+    /** Waits for the Deployment's pod, so that every controller involved has run. */
     private static void awaitPod(KubernetesClient client) throws InterruptedException {
         String running = NAMESPACE + "/pods?fieldSelector=status.phase=Running";
         long end = System.nanoTime() + PATIENCE;
@@ -126,7 +127,10 @@ public final class TrainCommand implements Callable<Integer> {
                 .body();
     }
 
-    /** Of the library that the controllers use: the classes of another one would be in the memory of every server. */
+    /**
+     * Uses the same HTTP client library as the controllers. Otherwise the cache would load a second library's classes
+     * into every server.
+     */
     private static KubernetesClient client(Launch launch) {
         String authority =
                 Pem.certificates(List.of(launch.server().options().keyring().authority()));

@@ -54,7 +54,7 @@ import picocli.CommandLine.Spec;
 /** {@code davit up}: starts the API server and serves until it is told to stop. */
 @Command(
         name = "up",
-        description = "Starts the API server, prints its address and how to reach it, and serves until Ctrl-C.",
+        description = "Starts the API server, prints its address and kubeconfig path, and runs until Ctrl-C.",
         mixinStandardHelpOptions = true)
 public final class UpCommand implements Callable<Integer> {
 
@@ -63,10 +63,10 @@ public final class UpCommand implements Callable<Integer> {
     @Option(
             names = "--data",
             paramLabel = "DIR",
-            description = "Where objects, certificates and the kubeconfig are kept (default: .davit).")
+            description = "The data directory for objects, certificates and the kubeconfig (default: .davit).")
     private @Nullable Path data;
 
-    @Option(names = "--in-memory", description = "Keeps objects in memory only: they are gone when it stops.")
+    @Option(names = "--in-memory", description = "Stores objects in memory only; they are lost on shutdown.")
     private boolean inMemory;
 
     @Option(names = "--port", paramLabel = "PORT", description = "The port; 0 picks a free one (default: 6443).")
@@ -75,25 +75,26 @@ public final class UpCommand implements Callable<Integer> {
     @Option(
             names = "--kubeconfig",
             paramLabel = "FILE",
-            description = "Where to write the administrator's kubeconfig (default: kubeconfig in the data directory).")
+            description = "Where to write the admin kubeconfig (default: kubeconfig in the data directory).")
     private @Nullable Path kubeconfig;
 
     @Option(
             names = "--encryption-provider-config",
             paramLabel = "FILE",
-            description = "What is encrypted in the store, and how: an EncryptionConfiguration, as for kube-apiserver.")
+            description = "An EncryptionConfiguration for encryption at rest, as for kube-apiserver.")
     private @Nullable Path encryption;
 
     @Option(
             names = "--keep-history",
             paramLabel = "TIME",
-            description = "How long the past of objects can be read, at least, such as 30m, 12h or 7d (default: 5m).")
+            description = "The minimum time to retain object history, such as 30m, 12h or 7d (default: 5m).")
     private String keep = "5m";
 
     @Option(
             names = "--event-ttl",
             paramLabel = "TIME",
-            description = "How long Events stay after their last write, such as 1h or 7d; 0 is for ever (default: 1h).")
+            description =
+                    "How long to retain Events after their last update, such as 1h or 7d; 0 is forever (default: 1h).")
     private String eventTtl = "1h";
 
     @Option(
@@ -101,14 +102,14 @@ public final class UpCommand implements Callable<Integer> {
             paramLabel = "NAMES",
             split = ",",
             description =
-                    "Controllers to run, as for kube-controller-manager: '*' is all, 'foo' is foo, '-foo' all but foo"
+                    "Controllers to run, as for kube-controller-manager: '*' enables all, 'foo' enables foo, '-foo' disables foo"
                             + " (default: *).")
     private List<String> controllers = List.of("*");
 
     @Option(
             names = "--scheduler-config",
             paramLabel = "FILE",
-            description = "Which schedulers there are, and how they decide: a KubeSchedulerConfiguration"
+            description = "Scheduler profiles and plugins: a KubeSchedulerConfiguration"
                     + " (default: default-scheduler alone).")
     private @Nullable Path schedulers;
 
@@ -156,10 +157,10 @@ public final class UpCommand implements Callable<Integer> {
 
     @Option(
             names = "--open-damaged",
-            description = "Opens a damaged store up to its last readable revision; later ones are lost.")
+            description = "Opens a corrupt store at its last readable revision; later revisions are lost.")
     private boolean damaged;
 
-    @Option(names = "-v", description = "Says more on stderr; -vv says all.")
+    @Option(names = "-v", description = "Logs more to stderr; -vv logs everything.")
     private boolean[] verbosity = {};
 
     @Mixin
@@ -187,7 +188,7 @@ public final class UpCommand implements Callable<Integer> {
         Sharing shared = sharing.read(inMemory ? null : directory, access.reach());
         if (shared != null && damaged) {
             throw new ParameterException(
-                    spec.commandLine(), "--open-damaged is for stores in a data directory, not on etcd");
+                    spec.commandLine(), "--open-damaged only applies to a store in a data directory, not to etcd");
         }
         Duration events = TimeFlag.withDays(spec, "--event-ttl", eventTtl, Duration.ZERO);
         UnaryOperator<DavitServerOptions> given = access.settings();
@@ -270,7 +271,7 @@ public final class UpCommand implements Callable<Integer> {
 
     /* As the JVM itself ends where it finds no memory at all. */
     private void endWithoutMemory(String reason) {
-        complain("out of memory: " + reason + "; start it with a larger one");
+        complain("out of memory: " + reason + "; restart with a larger heap");
         Runtime.getRuntime().halt(OUT_OF_MEMORY);
     }
 

@@ -168,7 +168,7 @@ class AuditCommandTest {
         Run missing = audit(temp.resolve("none"));
 
         assertThat(misspelt.code()).isEqualTo(2);
-        assertThat(misspelt.err()).contains("there is no point \"log\"; there are control-plane-nodes,");
+        assertThat(misspelt.err()).contains("unknown check \"log\"; valid checks: control-plane-nodes,");
         assertThat(missing.code()).isEqualTo(2);
         assertThat(missing.err()).hasLineCount(1).contains("kubeconfig");
     }

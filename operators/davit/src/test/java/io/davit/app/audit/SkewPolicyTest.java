@@ -28,7 +28,7 @@ class SkewPolicyTest {
         assertThat(SkewPolicy.ofControlPlane(newer, older, newer, false))
                 .hasValue("1.36.0 is newer than the API server 1.35.2");
         assertThat(SkewPolicy.ofControlPlane(older, older, newer, true).orElseThrow())
-                .contains("time of an upgrade");
+                .contains("during an upgrade");
     }
 
     @ParameterizedTest

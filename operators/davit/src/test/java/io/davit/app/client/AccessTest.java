@@ -33,7 +33,7 @@ class AccessTest {
 
         assertThatExceptionOfType(ClientException.class)
                 .isThrownBy(() -> Access.users(kubeconfig))
-                .withMessageContaining("gets its credentials from a program");
+                .withMessageContaining("uses an exec credential plugin");
     }
 
     private Path kubeconfig(String user) throws IOException {

@@ -54,14 +54,14 @@ class CredentialPluginTest {
     void isNotRunForTheFilesOfAServer() throws IOException {
         Path kubeconfig = kubeconfig("touch \"$0.ran\"");
 
-        assertThatThrownBy(() -> Access.read(kubeconfig)).hasMessageContaining("gets its credentials from a program");
+        assertThatThrownBy(() -> Access.read(kubeconfig)).hasMessageContaining("uses an exec credential plugin");
         assertThat(directory.resolve("login.ran")).doesNotExist();
     }
 
     @ParameterizedTest
     @CsvSource({
         "echo s3cret; exit 3, failed with exit code 3",
-        "echo s3cret, did not answer with JSON",
+        "echo s3cret, did not return JSON",
         "echo {}, neither a token nor"
     })
     void failsWithoutShowingItsAnswer(String script, String message) throws IOException {

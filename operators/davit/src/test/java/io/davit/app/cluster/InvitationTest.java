@@ -28,9 +28,9 @@ class InvitationTest {
         String key = SealedText.newKey();
         assertThatThrownBy(() -> Invitation.of("10.0.0.1:6443", "", HASH, key))
                 .isInstanceOf(ClusterException.class)
-                .hasMessage("--join needs --token: copy the whole line that the other server printed");
+                .hasMessage("--join needs --token: copy the full join command that the other server printed");
         assertThatThrownBy(() -> Invitation.of("10.0.0.1:6443", TOKEN, HASH, key.substring(1)))
-                .hasMessageStartingWith("the certificate key is not whole")
+                .hasMessageStartingWith("the certificate key is malformed")
                 .hasMessageNotContaining(key.substring(1));
         for (String server : new String[] {"10.0.0.1", "https://10.0.0.1:6443", "10.0.0.1:6443/x", "a b:1"}) {
             assertThatThrownBy(() -> Invitation.of(server, TOKEN, HASH, key))

@@ -28,7 +28,7 @@ class JoiningTest {
 
             assertThat(new Joining(cluster, stopped.peer(), member -> false).conflict())
                     .hasValue(stopped.peer().getRawAuthority() + " is the address of " + stopped.name()
-                            + ", which does not answer: start it, or give --replace " + stopped.name()
+                            + ", which is unreachable: start it, or pass --replace " + stopped.name()
                             + " if it is lost");
             assertThat(new Joining(cluster, stopped.peer(), member -> true).conflict())
                     .hasValueSatisfying(why -> assertThat(why).contains("--advertise-address"));
@@ -43,7 +43,7 @@ class JoiningTest {
             URI peer = URI.create("http://127.0.0.1:" + silent.getLocalPort());
             Joining joining = new Joining(cluster, peer, member -> false);
             String name = cluster.list().getFirst().name();
-            assertThat(joining.hindrance()).contains("does not answer: start " + name + ", or");
+            assertThat(joining.hindrance()).contains("is unreachable: start " + name + ", or");
 
             joining.add(said -> {});
             String learner = cluster.list().stream()

@@ -47,7 +47,7 @@ class KubeconfigCommandTest {
                 .isZero();
 
         assertThat(said)
-                .contains("jane may do what the ClusterRole \"cluster-admin\" allows, in the namespace \"default\"");
+                .contains("jane is bound to ClusterRole \"cluster-admin\" in namespace \"default\"");
         assertThat(said).contains("export KUBECONFIG=" + file());
         try (Api asJane = new Api(Access.read(file()))) {
             assertThat(asJane.get(PODS.formatted("default")).code()).isEqualTo(200);
@@ -73,10 +73,10 @@ class KubeconfigCommandTest {
     @Test
     void aRoleThatIsNotThereWritesNothing() {
         assertThat(run("--user", "eve", "--role", "edti")).isEqualTo(1);
-        assertThat(said).contains("there is no ClusterRole \"edti\" on " + launch.address());
+        assertThat(said).contains("ClusterRole \"edti\" not found on " + launch.address());
         assertThat(run("--user", "eve", "--role", "edti", "-n", "default")).isEqualTo(1);
         assertThat(said)
-                .contains("neither a ClusterRole \"edti\" nor a Role of this name in the namespace \"default\"");
+                .contains("neither a ClusterRole \"edti\" nor a Role with that name in namespace \"default\"");
         assertThat(file()).doesNotExist();
     }
 
@@ -92,7 +92,7 @@ class KubeconfigCommandTest {
         Launch.of(LaunchTest.plan(other, 0, null)).close();
         Path its = other.resolve("kubeconfig");
         assertThat(run("--user", "eve", "--kubeconfig", its.toString())).isEqualTo(1);
-        assertThat(said).contains("is for another server than");
+        assertThat(said).contains("belongs to a different server than");
         assertThat(davit("kubeconfig", "--user", "eve", "--role", "edit", "--data", other.toString()))
                 .isEqualTo(1);
         assertThat(said).contains("cannot reach https://127.0.0.1:").contains("is it running?");

@@ -62,7 +62,7 @@ class EnvtestCommandTest {
                         .setErr(new PrintWriter(err))
                         .execute("envtest", temp.toString()))
                 .isEqualTo(ExitCode.OK);
-        assertThat(err.toString()).contains("runs the servers of tests");
+        assertThat(err.toString()).contains("runs the test servers");
         return ProcessHandle.of(Long.parseLong(err.toString().replaceAll("(?s).*process (\\d+).*", "$1")))
                 .orElseThrow();
     }
@@ -106,7 +106,7 @@ class EnvtestCommandTest {
             assertThat(wrong.getErrorStream())
                     .asString(UTF_8)
                     .contains(
-                            "Davit has no --v",
+                            "ignoring unsupported flag --v",
                             temp.toRealPath().resolve("none/apiserver.crt").toString());
             assertThat(wrong.waitFor()).isEqualTo(1);
         }
@@ -181,7 +181,7 @@ class EnvtestCommandTest {
 
         assertThat(layOut(temp)).isEqualTo(ExitCode.SOFTWARE);
 
-        assertThat(said.toString()).contains("etcd is there already, and is not Davit's");
+        assertThat(said.toString()).contains("etcd already exists and was not written by Davit");
         assertThat(temp.resolve("etcd")).hasContent("the real one");
     }
 }

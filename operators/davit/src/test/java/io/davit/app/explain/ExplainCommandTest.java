@@ -45,7 +45,7 @@ class ExplainCommandTest {
         }
         assertThat(said.toString())
                 .contains("shop/web is not scheduled yet.", "It fits 0 of 1 nodes.", "node(s) were unschedulable")
-                .contains("davit explain schedule: there is no pod \"web\" in the namespace default");
+                .contains("davit explain schedule: pod \"web\" not found in namespace default");
         assertThat(run(
                         "explain",
                         "schedule",

@@ -126,9 +126,9 @@ class HistoryTest {
         String told = told(Output.TEXT, "configmaps", "m", second, 1);
         assertThat(told).contains("\"1\" → \"2\"").doesNotContain("\"3\"", "created");
         assertThatThrownBy(() -> told(Output.TEXT, "cm", "m", 1, 0))
-                .hasMessage("configmaps \"m\" in default was not there at resourceVersion 1");
+                .hasMessage("configmaps \"m\" in default did not exist at resourceVersion 1");
         assertThatThrownBy(() -> told(Output.TEXT, "cm", "m", 999_999, 0))
-                .hasMessage("resourceVersion 999999 is yet to come");
+                .hasMessage("resourceVersion 999999 is in the future");
     }
 
     @Test
@@ -141,12 +141,12 @@ class HistoryTest {
         assertThat(text("cm", "m"))
                 .containsSubsequence(
                         "  .data.v: \"2\" → \"3\"",
-                        "  (what this write changed is no longer known)",
+                        "  (changes unknown: the previous revision has been compacted)",
                         "",
-                        "Older revisions are no longer kept.");
+                        "Older revisions have been compacted.");
         assertThat(third).isGreaterThan(second);
         assertThatThrownBy(() -> told(Output.TEXT, "cm", "m", second - 1, 0))
-                .hasMessage("resourceVersion " + (second - 1) + " is no longer kept: the oldest kept is " + second);
+                .hasMessage("resourceVersion " + (second - 1) + " has been compacted: the oldest available is " + second);
     }
 
     @Test
@@ -205,9 +205,9 @@ class HistoryTest {
     void whatIsNotThereIsNamed() {
         assertThatThrownBy(() -> text("boats", "b")).hasMessage("the server doesn't have a resource type \"boats\"");
         assertThatThrownBy(() -> text("cm", "nope"))
-                .hasMessage("configmaps \"nope\" in default not found, now or in what is kept of the past");
+                .hasMessage("configmaps \"nope\" in default not found, now or in the retained history");
         assertThatThrownBy(() -> text("node", "n"))
-                .hasMessage("nodes \"n\" not found, now or in what is kept of the past");
+                .hasMessage("nodes \"n\" not found, now or in the retained history");
     }
 
     @Test
@@ -225,7 +225,7 @@ class HistoryTest {
         new Kubeconfig(server.url(), other.authority(), other.administrator()).writeTo(kubeconfig);
 
         assertThatThrownBy(() -> History.of(Access.read(kubeconfig), "cm", null, "m"))
-                .hasMessageContaining("is the kubeconfig that server's?");
+                .hasMessageContaining("does the kubeconfig belong to this server?");
     }
 
     @ParameterizedTest

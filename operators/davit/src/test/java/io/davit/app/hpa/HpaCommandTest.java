@@ -46,7 +46,7 @@ class HpaCommandTest {
                     .contains("hpa.davit.io/record=true");
             assertThat(run(kubeconfig, "explain", "web"))
                     .startsWith(
-                            "davit hpa explain: there is no HorizontalPodAutoscaler \"web\" in the namespace default");
+                            "davit hpa explain: HorizontalPodAutoscaler \"web\" not found in namespace default");
             assertThat(run(kubeconfig, "replay", "web", "-n", "shop"))
                     .startsWith("davit hpa replay: shop/web has recorded no load: give one with --load steps");
             assertThat(run(kubeconfig, "replay", "web", "-n", "shop", "--load", "steps", "--set", "maxReplicas=5"))

@@ -14,7 +14,7 @@ class FullHeapTest {
     @Test
     void endsWhenCleaningAFullHeapLeavesNoTimeForWork() {
         collections(100, 95, 100, 0.97);
-        assertThat(ends).hasSize(1).first().asString().contains("for 10 s, cleaning it took 95 % of the time");
+        assertThat(ends).hasSize(1).first().asString().contains("for 10 s, garbage collection took 95 % of the time");
     }
 
     @Test

@@ -50,10 +50,10 @@ class PolicyCommandTest {
         write("other/notes.yaml", "a: b\n");
         assertThat(run("check", "--policy", files.resolve("other").toString(), files.toString()))
                 .isEqualTo(2);
-        assertThat(said.toString()).contains("holds no ValidatingAdmissionPolicy");
+        assertThat(said.toString()).contains("contains no ValidatingAdmissionPolicy");
         assertThat(run("check", "--policy", "image-registries", files.toString()))
                 .isEqualTo(2);
-        assertThat(said.toString()).contains("add the ConfigMap image-registries in the namespace default");
+        assertThat(said.toString()).contains("add the ConfigMap image-registries in namespace default");
     }
 
     @Test
@@ -117,7 +117,7 @@ class PolicyCommandTest {
         assertThat(said.toString()).isEqualTo("""
                 image-tags would have refused 2 of 2 writes
                   2 x Pod shop/web-* by jane: each image must have a tag other than latest
-                Lines that are no JSON: 1
+                Lines that are not valid JSON: 1
                 """);
         assertThat(run("replay", "-p", "image-tags", "--since", "7d", log)).isZero();
     }

@@ -27,7 +27,7 @@ class NamesTest {
         "x-,         example.com,         com.example.x, such as web-pages",
         "x,          example,             com.example.x, such as example.com",
         "x,          Example.com,         com.example.x, such as example.com",
-        "x,          apps.k8s.io,         com.example.x, belongs to Kubernetes",
+        "x,          apps.k8s.io,         com.example.x, reserved for Kubernetes",
         "x,          example.com,         com.new.x,     such as com.example.webpages",
         "x,          example.com,         x,             such as com.example.webpages",
         "x,          123.example,         ,              such as com.example.webpages"

@@ -82,7 +82,7 @@ class NewCommandTest {
         assertThat(run(project.toString(), "--group", "nodots")).isEqualTo(ExitCode.USAGE);
 
         assertThat(err.toString())
-                .startsWith("davit new: --group must be a domain")
+                .startsWith("davit new: --group must be a lowercase domain")
                 .hasLineCount(1);
         assertThat(project).doesNotExist();
     }

@@ -84,7 +84,7 @@ class SnapshotReadingTest {
         assertThat(run("get", temp.resolve("nothing").toString(), "pod", "web")).isEqualTo(1);
         assertThat(said.toString()).isEqualToNormalizingNewlines("""
                         davit snapshot get: secrets/default/locked is encrypted at rest by aesgcm:v1:key1: only an API server with that key can read it
-                        davit snapshot get: services/default/small is not in FILE; there is one of that name in namespace golden-suouojs
+                        davit snapshot get: services/default/small is not in FILE; an object with that name exists in namespace golden-suouojs
                         davit snapshot get: FILE has no resource type "gadget"
                         davit snapshot get: FILE: revision 99 is not in the snapshot: it has 1 to 11
                         davit snapshot get: NOTHING does not exist
@@ -112,7 +112,7 @@ class SnapshotReadingTest {
     void verifiesASnapshotOfEtcd() throws IOException {
         String file = recorded("before");
         assertThat(run("verify", file)).isZero();
-        assertThat(said.toString().strip()).isEqualTo(file + " is whole, up to revision 11");
+        assertThat(said.toString().strip()).isEqualTo(file + " is intact, up to revision 11");
         byte[] bytes = Files.readAllBytes(Path.of(file));
         bytes[bytes.length / 2] ^= 1;
         Files.write(Path.of(file), bytes);
@@ -140,12 +140,12 @@ class SnapshotReadingTest {
             assertThat(run("verify", each.toString())).as(said.toString()).isZero();
             assertThat(run("get", each.toString(), "cm", "kept")).isZero();
             assertThat(said.toString())
-                    .startsWith(each + " is whole, up to revision ")
+                    .startsWith(each + " is intact, up to revision ")
                     .contains("kind: ConfigMap");
         }
         assertThat(run("list", Files.createDirectory(temp.resolve("empty")).toString()))
                 .isEqualTo(1);
-        assertThat(said.toString()).contains("empty is no snapshot of Davit, nor its data directory");
+        assertThat(said.toString()).contains("empty is neither a Davit snapshot nor a Davit data directory");
     }
 
     private String recorded(String name) throws IOException {

@@ -63,7 +63,7 @@ class StoreCommandTest {
     void refusesToCopyFromNowhere() {
         Path mistyped = scratch.resolve("mistyped");
         assertThat(run("store", "copy", "--from", mistyped.toString(), "--to", "http://127.0.0.1:1"))
-                .contains("has no objects");
+                .contains("contains no Davit store");
         assertThat(mistyped).doesNotExist();
     }
 

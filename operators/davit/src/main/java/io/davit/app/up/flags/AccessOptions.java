@@ -21,26 +21,26 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** The options of {@code davit up} that say who can reach the server, and whom it lets in. They are named as kube-apiserver's. */
+/** The {@code davit up} options for listening addresses and authentication, named after kube-apiserver's flags. */
 public final class AccessOptions {
 
     @Option(
             names = "--bind-address",
             paramLabel = "IP",
-            description = "The address to listen on; 0.0.0.0 is all of this machine (default: 127.0.0.1).")
+            description = "The IP address to listen on; 0.0.0.0 is all interfaces (default: 127.0.0.1).")
     private String bind = "127.0.0.1";
 
     @Option(
             names = "--advertise-address",
             paramLabel = "IP",
-            description = "The address that other machines use (default: --bind-address).")
+            description = "The IP address to advertise to other machines (default: --bind-address).")
     private @Nullable String advertised;
 
     @Option(
             names = "--tls-san",
             paramLabel = "HOST",
             split = ",",
-            description = "Further names and addresses for the server's certificate, such as a load balancer's.")
+            description = "Extra host names and IP addresses for the serving certificate, such as a load balancer's.")
     private List<String> others = List.of();
 
     @Option(
@@ -48,14 +48,14 @@ public final class AccessOptions {
             arity = "0..1",
             paramLabel = "BOOL",
             fallbackValue = "true",
-            description = "Whether clients without credentials are let in, as system:anonymous (default: true).")
+            description = "Allows requests without credentials, as system:anonymous (default: true).")
     private @Nullable Boolean anonymous;
 
     @Option(
             names = "--token-auth-file",
             paramLabel = "FILE",
             description =
-                    "Bearer tokens, a line each: token,user,uid[,\"group1,group2\"], as kube-apiserver reads them.")
+                    "A static token file, one bearer token per line: token,user,uid[,\"group1,group2\"], as for kube-apiserver.")
     private @Nullable Path tokens;
 
     @Option(
@@ -64,13 +64,13 @@ public final class AccessOptions {
             paramLabel = "BOOL",
             fallbackValue = "true",
             description =
-                    "Whether Secrets of the type bootstrap.kubernetes.io/token let in new nodes (default: false).")
+                    "Lets new nodes authenticate with Secrets of type bootstrap.kubernetes.io/token (default: false).")
     private boolean bootstrapTokens;
 
     @Option(
             names = "--authentication-config",
             paramLabel = "FILE",
-            description = "An AuthenticationConfiguration: issuers of tokens, and what anonymous users may ask for.")
+            description = "An AuthenticationConfiguration: JWT issuers, and the paths that allow anonymous requests.")
     private @Nullable Path configuration;
 
     @Mixin
@@ -93,7 +93,7 @@ public final class AccessOptions {
         return Reach.of(bind, advertised).behind(others);
     }
 
-    /** What they say to the server. Files are read here, so that mistakes in them are told before anything is opened. */
+    /** Returns the server settings. Files are read here, so that errors are reported before anything is opened. */
     public UnaryOperator<DavitServerOptions> settings() {
         List<StaticToken> known = tokens == null ? List.of() : TokenFile.read(tokens);
         TrustedProxies proxies = proxy.proxies();
@@ -125,7 +125,7 @@ public final class AccessOptions {
         }
         if (oidc.areGiven()) {
             throw new Problem(
-                    "--authentication-config and --oidc-issuer-url cannot go together: name the issuer in the file");
+                    "--authentication-config and --oidc-issuer-url are mutually exclusive: configure the issuer in the file");
         }
         Path file = configuration;
         ConfiguredUsers users = follow(
@@ -133,7 +133,7 @@ public final class AccessOptions {
                 () -> SavedText.read("the authentication configuration", file));
         if (anonymous != null && users.saysWhoMayBeAnonymous()) {
             users.close();
-            throw new Problem("--anonymous-auth and \"anonymous\" in " + file + " cannot go together: leave one out");
+            throw new Problem("--anonymous-auth and \"anonymous\" in " + file + " are mutually exclusive");
         }
         return users;
     }

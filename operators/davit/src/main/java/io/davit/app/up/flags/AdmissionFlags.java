@@ -16,7 +16,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Which admission plugins {@code davit up} has, with kube-apiserver's flags. */
+/** The {@code davit up} options for admission plugins, named after kube-apiserver's flags. */
 public final class AdmissionFlags {
 
     private static final String IMAGES = "ImagePolicyWebhook";
@@ -26,7 +26,7 @@ public final class AdmissionFlags {
             names = "--enable-admission-plugins",
             paramLabel = "NAMES",
             split = ",",
-            description = "Admission plugins to turn on beside the usual ones, such as"
+            description = "Admission plugins to enable in addition to the defaults, such as"
                     + " OwnerReferencesPermissionEnforcement.")
     private List<String> enabled = List.of();
 
@@ -34,26 +34,26 @@ public final class AdmissionFlags {
             names = "--disable-admission-plugins",
             paramLabel = "NAMES",
             split = ",",
-            description = "Admission plugins to turn off, such as ServiceAccount.")
+            description = "Admission plugins to disable, such as ServiceAccount.")
     private List<String> disabled = List.of();
 
     @Option(
             names = "--admission-control-config-file",
             paramLabel = "FILE",
-            description = "An AdmissionConfiguration: the settings of admission plugins.")
+            description = "An AdmissionConfiguration with the admission plugins' settings.")
     private @Nullable Path configuration;
 
-    /** What they say to the server. Files are read here, so that mistakes in them are told before anything is opened. */
+    /** Returns the server settings. Files are read here, so that errors are reported before anything is opened. */
     public UnaryOperator<DavitServerOptions> settings() {
         List<String> on = named(enabled);
         AdmissionSettings set = configured();
         if (set.images() == null && on.contains(IMAGES)) {
-            throw new Problem(
-                    "the admission plugin " + IMAGES + " needs --admission-control-config-file: it says whom to ask");
+            throw new Problem("the admission plugin " + IMAGES
+                    + " requires --admission-control-config-file to configure its webhook");
         }
         if (set.plugins().events().isEmpty() && on.contains(EVENTS)) {
             throw new Problem("the admission plugin " + EVENTS
-                    + " needs --admission-control-config-file: it says how many events there may be");
+                    + " requires --admission-control-config-file to configure its limits");
         }
         return options -> options.withAdmissionPlugins(on, named(disabled)).withAdmissionSettings(set);
     }
@@ -71,7 +71,7 @@ public final class AdmissionFlags {
         }
     }
 
-    /** Those that the file at this path names, relative to it. */
+    /** Resolves referenced files relative to the admission configuration file. */
     private record FilesBeside(Path file) implements AdmissionFiles {
 
         @Override

@@ -10,66 +10,65 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The options of {@code davit up} that say what is written down of requests. They are kube-apiserver's. */
+/** The {@code davit up} options for audit logging, named after kube-apiserver's flags. */
 public final class AuditFlags {
 
     @Option(
             names = "--audit-policy-file",
             paramLabel = "FILE",
-            description = "Which requests are written down, and how much of them: a Policy of audit.k8s.io/v1.")
+            description = "An audit.k8s.io/v1 Policy that selects which requests are logged, and at what level.")
     private @Nullable Path policy;
 
     @Option(
             names = "--audit-log-path",
             paramLabel = "FILE",
-            description = "Where they are written, an event per line; - is standard output.")
+            description = "The audit log file, one event per line; - is standard output.")
     private @Nullable Path log;
 
     @Option(
             names = "--audit-log-maxsize",
             paramLabel = "MIB",
-            description = "How large the audit log may be before a new one is begun (default: 100).")
+            description = "The size in MiB at which the audit log is rotated (default: 100).")
     private int size;
 
     @Option(
             names = "--audit-log-maxbackup",
             paramLabel = "NUMBER",
-            description = "How many full audit logs are kept (default: all).")
+            description = "The maximum number of rotated audit logs to retain (default: all).")
     private int backups;
 
     @Option(
             names = "--audit-log-maxage",
             paramLabel = "DAYS",
-            description = "How long full audit logs are kept (default: for ever).")
+            description = "The maximum number of days to retain rotated audit logs (default: forever).")
     private int days;
 
     @Option(
             names = "--audit-log-compress",
             arity = "0..1",
             fallbackValue = "true",
-            description = "Compresses full audit logs.")
+            description = "Compresses rotated audit logs.")
     private boolean compress;
 
     @Option(
             names = "--audit-webhook-config-file",
             paramLabel = "FILE",
-            description = "Who is sent the events, in the format of a kubeconfig.")
+            description = "A kubeconfig file that defines the audit webhook.")
     private @Nullable Path webhook;
 
-    /** Null when nothing is to be written. */
+    /** Returns the audit options, or null if auditing is disabled. */
     public @Nullable AuditOptions read() {
         Map.of("--audit-log-maxsize", size, "--audit-log-maxbackup", backups, "--audit-log-maxage", days)
                 .forEach(AuditFlags::requireNumber);
         Path rules = policy;
         if (rules == null) {
             if (log != null || webhook != null) {
-                throw new Problem("an audit needs --audit-policy-file: it says which requests are written down");
+                throw new Problem("audit logging requires --audit-policy-file");
             }
             return null;
         }
         if (log == null && webhook == null) {
-            throw new Problem(
-                    "--audit-policy-file needs --audit-log-path, --audit-webhook-config-file or both: they say where to");
+            throw new Problem("--audit-policy-file requires --audit-log-path, --audit-webhook-config-file or both");
         }
         return new AuditOptions(
                 policy(rules),

@@ -21,7 +21,7 @@ import picocli.CommandLine.Option;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The options of {@code davit up} that say who decides what users may do. They are kube-apiserver's. */
+/** The {@code davit up} options for authorization, named after kube-apiserver's flags. */
 final class AuthorizationFlags {
 
     private static final String WEBHOOK = AuthorizerType.WEBHOOK.word();
@@ -30,47 +30,47 @@ final class AuthorizationFlags {
             names = "--authorization-mode",
             paramLabel = "MODES",
             split = ",",
-            description = "Who is asked, in this order: RBAC, Node, Webhook, AlwaysAllow, AlwaysDeny"
+            description = "An ordered list of authorizers: RBAC, Node, Webhook, AlwaysAllow, AlwaysDeny"
                     + " (default: Node,RBAC).")
     private List<String> modes = List.of();
 
     @Option(
             names = "--authorization-config",
             paramLabel = "FILE",
-            description = "The same and more in an AuthorizationConfiguration, such as several webhooks.")
+            description = "An AuthorizationConfiguration, which also supports multiple webhooks.")
     private @Nullable Path configuration;
 
     @Option(
             names = "--authorization-webhook-config-file",
             paramLabel = "FILE",
-            description = "A kubeconfig that names the server to ask in the mode Webhook.")
+            description = "A kubeconfig file that defines the webhook for mode Webhook.")
     private @Nullable Path webhook;
 
     @Option(
             names = "--authorization-webhook-version",
             paramLabel = "VERSION",
-            description = "The version of authorization.k8s.io that it speaks: v1 or v1beta1 (default: v1beta1).")
+            description = "The webhook's authorization.k8s.io API version: v1 or v1beta1 (default: v1beta1).")
     private @Nullable String version;
 
     @Option(
             names = "--authorization-webhook-cache-authorized-ttl",
             paramLabel = "TIME",
-            description = "How long it is remembered what the server has allowed (default: 5m).")
+            description = "How long to cache the webhook's 'authorized' responses (default: 5m).")
     private @Nullable String allowed;
 
     @Option(
             names = "--authorization-webhook-cache-unauthorized-ttl",
             paramLabel = "TIME",
-            description = "How long it is remembered what it has not (default: 30s).")
+            description = "How long to cache the webhook's 'unauthorized' responses (default: 30s).")
     private @Nullable String refused;
 
-    /** Reads what they name, so that mistakes are told before anything is opened. */
+    /** Reads the referenced files, so that errors are reported before anything is opened. */
     Authorization read() {
         Path file = configuration;
         if (file != null) {
             if (!modes.isEmpty() || webhook != null || version != null || allowed != null || refused != null) {
                 throw new Problem("--authorization-config can not be specified when --authorization-mode or"
-                        + " --authorization-webhook-* flags are defined: say it in the file");
+                        + " --authorization-webhook-* flags are defined: configure everything in the file");
             }
             String name = "the authorization configuration";
             return follow(name + " " + file, () -> SavedText.read(name, file));
@@ -95,7 +95,7 @@ final class AuthorizationFlags {
         Set<String> known = new HashSet<>();
         for (String mode : modes) {
             if (AuthorizerType.of(mode) == null) {
-                throw new Problem("authorization-mode " + Json.quote(mode) + " is not a valid mode: there are "
+                throw new Problem("authorization-mode " + Json.quote(mode) + " is not a valid mode: must be one of "
                         + String.join(
                                 ", ",
                                 Arrays.stream(AuthorizerType.values())
@@ -103,7 +103,7 @@ final class AuthorizationFlags {
                                         .toList()));
             }
             if (!known.add(mode)) {
-                throw new Problem("--authorization-mode names " + mode + " twice");
+                throw new Problem("--authorization-mode lists " + mode + " twice");
             }
         }
         if (modes.contains(WEBHOOK) && webhook == null) {
@@ -142,7 +142,10 @@ final class AuthorizationFlags {
         return root;
     }
 
-    /** Zero is for not at all, which a file says in another way. */
+    /**
+     * Sets a cache TTL. A flag value of zero disables caching, which the configuration file expresses with a separate
+     * field.
+     */
     private static void remember(ObjectNode settings, String time, String whether, @Nullable String given) {
         if (given == null) {
             return;

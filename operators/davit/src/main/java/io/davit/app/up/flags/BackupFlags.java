@@ -9,14 +9,14 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Where {@code davit up} keeps backups that name no location. */
+/** The {@code davit up} option for the default backup location. */
 public final class BackupFlags {
 
     private static final String NONE = "none";
     private static final String FOLDER = "backups";
     private static final String KEY_FILE = "backup.key";
 
-    /** What {@code davit up} uses in the working directory when nothing else is said. */
+    /** The default key file of {@code davit up}, relative to the working directory. */
     public static final Path USUAL_KEY = DefaultPaths.DATA.resolve(KEY_FILE);
 
     public static final Path USUAL_PLACE =
@@ -25,14 +25,14 @@ public final class BackupFlags {
     @Option(
             names = "--backup-dir",
             paramLabel = "DIR",
-            description = "Where backups go that name no location (default: " + FOLDER
-                    + " in the data directory); none runs no backup operator.")
+            description = "The directory for backups that specify no location (default: " + FOLDER
+                    + " in the data directory); none disables the backup operator.")
     private @Nullable String directory;
 
     /**
-     * Null for no operator.
+     * Returns the default backup location, or null if the operator is disabled.
      *
-     * @param data the data directory, which also has the key; without one the key is beside the backups
+     * @param data the data directory, which also holds the key; without one, the key is stored next to the backups
      */
     public @Nullable Home home(@Nullable Path data) {
         if (NONE.equals(directory)) {
@@ -46,12 +46,12 @@ public final class BackupFlags {
         return new Home(backups, keys.resolve(KEY_FILE));
     }
 
-    /** For servers that keep nothing on disk. The system clears it away. */
+    /** Creates a temporary directory for an in-memory server. The operating system cleans it up. */
     private static Path temporary() {
         try {
             return Files.createTempDirectory("davit");
         } catch (IOException e) {
-            throw new Problem("cannot make a temporary directory for backups: name one with --backup-dir", e);
+            throw new Problem("cannot create a temporary directory for backups: specify one with --backup-dir", e);
         }
     }
 }

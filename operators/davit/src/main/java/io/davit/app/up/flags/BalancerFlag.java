@@ -8,7 +8,7 @@ import io.davit.operator.runtime.controller.Controller;
 import java.util.List;
 import picocli.CommandLine.Option;
 
-/** Where {@code davit up} answers for what a cluster offers to the outside. */
+/** The {@code davit up} option for the addresses of LoadBalancer Services and Ingresses. */
 public final class BalancerFlag {
 
     private static final String NONE = "none";
@@ -16,8 +16,8 @@ public final class BalancerFlag {
     @Option(
             names = "--load-balancer-range",
             paramLabel = "CIDR",
-            description = "Loopback addresses for Services of type LoadBalancer and for Ingresses; none leaves them"
-                    + " without, and closes node ports (default: " + LoopbackRange.USUAL + ").")
+            description = "The loopback address range for LoadBalancer Services and Ingresses; none assigns no"
+                    + " addresses and disables node ports (default: " + LoopbackRange.USUAL + ").")
     private String range = LoopbackRange.USUAL;
 
     public boolean isOff() {

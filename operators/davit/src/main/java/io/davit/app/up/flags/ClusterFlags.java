@@ -14,71 +14,76 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Whether a server belongs to a cluster that keeps its objects on an etcd of its own. The flags for joining are those of {@code kubeadm join}. */
+/**
+ * The {@code davit up} options for clusters with stacked etcd. The join flags are named after those of {@code kubeadm
+ * join}.
+ */
 public final class ClusterFlags {
 
     @Option(
             names = "--cluster",
-            description = "Begins a cluster that other machines can join: starts an etcd, and prints the line to type"
-                    + " there.")
+            description =
+                    "Creates a cluster that other machines can join: starts etcd and prints the join command to run"
+                            + " there.")
     private boolean begin;
 
     @Option(
             names = "--join",
             paramLabel = "HOST:PORT",
-            description = "Joins the cluster of this server, which has printed the whole line.")
+            description = "Joins the cluster of this server, which prints the full join command.")
     private @Nullable String join;
 
-    @Option(names = "--token", paramLabel = "TOKEN", description = "With --join: lets this machine in.")
+    @Option(names = "--token", paramLabel = "TOKEN", description = "With --join: the bootstrap token.")
     private String token = "";
 
     @Option(
             names = "--discovery-token-ca-cert-hash",
             paramLabel = "HASH",
-            description = "With --join: the cluster's authority, so that no other server is believed.")
+            description = "With --join: the hash of the cluster's CA, used to verify the server.")
     private String authority = "";
 
     @Option(
             names = "--certificate-key",
             paramLabel = "KEY",
-            description = "With --join: opens the certificates that all servers have in common (default: the variable "
-                    + Invitation.KEY_VARIABLE + ", which other users of this machine can't read).")
+            description =
+                    "With --join: the key that decrypts the shared certificates (default: the environment variable "
+                            + Invitation.KEY_VARIABLE + ", which other users of this machine can't read).")
     private String key = "";
 
     @Option(
             names = "--replace",
             paramLabel = "NAME",
-            description = "With --join: takes the place of this member, which is lost for good.")
+            description = "With --join: replaces this permanently lost member.")
     private String replaced = "";
 
     @Option(
             names = "--force-new-cluster",
-            description = "Goes on with the objects of this member alone: the others are lost for good, and too many to"
-                    + " be replaced.")
+            description = "Recovers from permanent quorum loss by starting a new cluster from this member's data.")
     private boolean alone;
 
     @Option(
             names = "--etcd-program",
             paramLabel = "FILE",
-            description = "The etcd to start for a member of a cluster (default: the one on the PATH).")
+            description = "The etcd executable for a cluster member (default: etcd on the PATH).")
     private @Nullable Path program;
 
     boolean isAsked() {
         return begin || alone || join != null;
     }
 
-    /** What the member is started with; null for a server that is none. */
+    /** Returns the member's settings, or null if the server is not a cluster member. */
     @Nullable
     MemberSettings read(Path data, Reach reach) {
         boolean known = MemberDirectory.isOne(data);
         if (join == null && Stream.of(token, authority, key, replaced).anyMatch(each -> !each.isEmpty())) {
-            throw new Problem("--token, --certificate-key and --replace are for joining a cluster: --join is missing");
+            throw new Problem("--token, --certificate-key and --replace require --join");
         }
         if (begin && join != null) {
-            throw new Problem("--cluster begins a cluster, and --join joins one: give one of them");
+            throw new Problem("--cluster and --join are mutually exclusive");
         }
         if (alone && !known) {
-            throw new Problem("--force-new-cluster is for a member of a cluster, and " + data + " has none");
+            throw new Problem(
+                    "--force-new-cluster requires a cluster member, but " + data + " is not a member's data directory");
         }
         if (!known && !isAsked()) {
             return null;
@@ -96,7 +101,7 @@ public final class ClusterFlags {
         return key.isEmpty() ? System.getenv().getOrDefault(Invitation.KEY_VARIABLE, "") : key;
     }
 
-    /** The others go on using the address that the member had first. */
+    /** Checks that the server still listens on the member's original address, which the other members keep using. */
     private static void requireReachable(InetAddress address, Reach reach) {
         if (!address.isLoopbackAddress()
                 && reach.isLocal()
@@ -111,7 +116,7 @@ public final class ClusterFlags {
             out.println();
             try {
                 out.println(lines(new MemberDirectory(data).invite(kubeconfig)));
-            } catch (RuntimeException e) { // whatever it is, the server itself runs
+            } catch (RuntimeException e) { // the server keeps running, whatever the failure
                 out.println(
                         "No other server can join yet (" + Problem.describe(e) + "): ./davit member add tries again");
             }
@@ -119,13 +124,13 @@ public final class ClusterFlags {
         }
     }
 
-    /** What to type where another server is to join. */
+    /** Returns the instructions for joining another server. */
     public static String lines(Invitation invitation) {
         return invitation.isLocal()
-                ? "Another server on this machine joins within two hours by\n\n  " + invitation.command()
-                        + " --data .davit-2 --port 0\n\nOther machines can join when it is started with --bind-address"
+                ? "To join another server on this machine, run this within two hours:\n\n  " + invitation.command()
+                        + " --data .davit-2 --port 0\n\nTo let other machines join, start this server with --bind-address"
                         + " 0.0.0.0."
-                : "Another machine joins within two hours by\n\n  " + invitation.command()
+                : "To join another machine, run this on it within two hours:\n\n  " + invitation.command()
                         + " --bind-address 0.0.0.0\n";
     }
 }

@@ -18,10 +18,10 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import tools.jackson.databind.JsonNode;
 
-/** The console of {@code davit up}. */
+/** The {@code davit up} option for the web console. */
 public final class ConsoleFlag {
 
-    @Option(names = "--no-console", description = "Serves the API alone, without the web console.")
+    @Option(names = "--no-console", description = "Disables the web console.")
     private boolean off;
 
     private volatile @Nullable Served served;
@@ -33,10 +33,10 @@ public final class ConsoleFlag {
     }
 
     /**
-     * From now on the console's questions are answered.
+     * Enables the console's backend endpoints.
      *
-     * @param schedulers the file that the server's schedulers were configured by
-     * @return the line that tells its address
+     * @param schedulers the server's scheduler configuration file
+     * @return the output line with the console's URL
      */
     public Optional<String> serve(DavitServer server, URI address, @Nullable Path schedulers) {
         served = new Served(server, schedulers);
@@ -56,7 +56,10 @@ public final class ConsoleFlag {
         };
     }
 
-    /** Explanations read the cluster over HTTP with the visitor's token, so with exactly the visitor's rights. */
+    /**
+     * Explanations call the API over HTTP with the signed-in user's token, so they have exactly that user's
+     * permissions.
+     */
     private static Access accessAs(Visitor visitor, DavitServer server) {
         return new Access(
                 server.url(), List.of(server.options().keyring().authority()), false, null, visitor.token(), "default");

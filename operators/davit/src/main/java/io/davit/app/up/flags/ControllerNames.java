@@ -21,14 +21,17 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Reads {@code --controllers} as kube-controller-manager does: {@code *} for all, {@code name} for one, {@code -name} for all but one. */
+/**
+ * Parses {@code --controllers} as kube-controller-manager does: {@code *} enables all, {@code name} enables one, and
+ * {@code -name} disables one.
+ */
 public final class ControllerNames {
 
     private static final String ALL = "*";
 
     private ControllerNames() {}
 
-    /** All that can be chosen. The scheduler is one of them here. */
+    /** Returns all selectable controllers, which here include the scheduler. */
     public static List<Controller> known() {
         List<Controller> known = new ArrayList<>(ControlPlane.controllers());
         known.addAll(ControlPlane.workloads());
@@ -37,14 +40,14 @@ public final class ControllerNames {
         return known;
     }
 
-    /** The same, but with these schedulers if one was chosen. */
+    /** Applies the scheduler configuration, if the scheduler is selected. */
     public static List<Controller> withSchedulers(List<Controller> chosen, SchedulerConfiguration configuration) {
         return chosen.stream()
                 .map(each -> each instanceof Scheduler ? new Scheduler(configuration) : each)
                 .toList();
     }
 
-    /** These, and simulated nodes with volumes and metrics. */
+    /** Adds the controllers for simulated nodes, including their volumes and metrics. */
     public static List<Controller> withNodes(List<Controller> chosen, List<Node> nodes, ScaleDownTimes times) {
         List<Controller> all = new ArrayList<>(chosen);
         if (!nodes.isEmpty()) {
@@ -79,7 +82,7 @@ public final class ControllerNames {
         };
     }
 
-    /** The controllers that the names choose. */
+    /** Returns the controllers selected by the names. */
     public static List<Controller> choose(List<String> names) {
         List<Controller> known = known();
         Set<String> valid = known.stream().map(Controller::name).collect(Collectors.toSet());

@@ -7,18 +7,17 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Whether {@code davit up} answers for the cluster's names. */
+/** The {@code davit up} option for cluster DNS. */
 public final class DnsFlag {
 
     @Option(
             names = "--dns-port",
             paramLabel = "PORT",
-            description =
-                    "Answers for the cluster's names on this port of loopback, as CoreDNS does in a cluster; 0 picks"
-                            + " a free one (default: no DNS).")
+            description = "Serves cluster DNS on this loopback port, as CoreDNS does in a cluster; 0 picks"
+                    + " a free one (default: no DNS).")
     private @Nullable Integer port;
 
-    /** Takes the port now: to find it in use later would stop all controllers. */
+    /** Binds the port immediately, because a port conflict found later would stop all controllers. */
     public Optional<ClusterDns> open() {
         if (port == null) {
             return Optional.empty();

@@ -10,33 +10,35 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The options that say how to get into etcd, and what to use there. They are kube-apiserver's. */
+/** The etcd client options (TLS and key prefix), named after kube-apiserver's flags. */
 public final class EtcdAccess {
 
     @Option(
             names = "--etcd-cafile",
             paramLabel = "FILE",
-            description = "The certificate of the authority that signed etcd's (default: those that Java trusts).")
+            description = "The CA certificate for verifying etcd (default: the JVM's trust store).")
     private @Nullable Path authorities;
 
-    @Option(names = "--etcd-certfile", paramLabel = "FILE", description = "The certificate to show to etcd.")
+    @Option(names = "--etcd-certfile", paramLabel = "FILE", description = "The client certificate for etcd.")
     private @Nullable Path certificate;
 
-    @Option(names = "--etcd-keyfile", paramLabel = "FILE", description = "The key of that certificate.")
+    @Option(names = "--etcd-keyfile", paramLabel = "FILE", description = "The private key for --etcd-certfile.")
     private @Nullable Path key;
 
     @Option(
             names = "--etcd-prefix",
             paramLabel = "PREFIX",
-            description = "What all keys in etcd start with (default: /registry).")
+            description = "The prefix of all keys in etcd (default: /registry).")
     private @Nullable String prefix;
 
-    /** Whether any of them is given. */
+    /** Returns whether any of these options is set. */
     boolean isGiven() {
         return Stream.of(authorities, certificate, key, prefix).anyMatch(each -> each != null);
     }
 
-    /** @param servers URLs with commas between them */
+    /**
+     * @param servers comma-separated URLs
+     */
     public EtcdOptions to(String servers) {
         return to(List.of(servers.split(",")));
     }
@@ -54,7 +56,7 @@ public final class EtcdAccess {
         try {
             return new URI(text.strip());
         } catch (URISyntaxException e) {
-            throw new Problem("--etcd-servers: " + text + " is no URL such as https://10.0.0.1:2379", e);
+            throw new Problem("--etcd-servers: " + text + " is not a URL such as https://10.0.0.1:2379", e);
         }
     }
 }

@@ -6,21 +6,21 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Whether etcd keeps the objects, and which. */
+/** The options for storing objects in an external etcd. */
 final class EtcdFlags {
 
     @Option(
             names = "--etcd-servers",
             paramLabel = "URL",
             split = ",",
-            description = "Keeps objects on this etcd cluster, such as https://10.0.0.1:2379 (default: in the data"
+            description = "Stores objects in this etcd cluster, such as https://10.0.0.1:2379 (default: in the data"
                     + " directory).")
     private List<String> servers = List.of();
 
     @Mixin
     private EtcdAccess access = new EtcdAccess();
 
-    /** Null when objects are not kept on etcd. */
+    /** Returns the etcd options, or null if etcd is not used. */
     @Nullable
     EtcdOptions read() {
         return servers.isEmpty() && !access.isGiven() ? null : access.to(servers);

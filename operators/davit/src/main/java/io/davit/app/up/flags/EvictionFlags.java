@@ -10,7 +10,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** When pods of failed nodes, and pods that have ended, are deleted, with kube-controller-manager's flags. */
+/** The options for node eviction and terminated pod garbage collection, named after kube-controller-manager's flags. */
 public final class EvictionFlags {
 
     @Spec(Spec.Target.MIXEE)
@@ -19,42 +19,44 @@ public final class EvictionFlags {
     @Option(
             names = "--node-eviction-rate",
             paramLabel = "NUMBER",
-            description = "How many failed nodes a second lose their pods in a zone (default: 0.1).")
+            description = "Failed nodes per second whose pods are evicted, per zone (default: 0.1).")
     private double usual = EvictionRates.USUAL.usual();
 
     @Option(
             names = "--secondary-node-eviction-rate",
             paramLabel = "NUMBER",
-            description = "The same while much of a zone fails; in small zones pods then stay (default: 0.01).")
+            description =
+                    "The eviction rate while a zone is unhealthy; small zones stop evicting instead (default: 0.01).")
     private double secondary = EvictionRates.USUAL.secondary();
 
     @Option(
             names = "--unhealthy-zone-threshold",
             paramLabel = "SHARE",
-            description = "From which share of failed nodes on, and at least 3, much of a zone fails (default: 0.55).")
+            description = "The fraction of failed nodes (at least 3) at which a zone is unhealthy (default: 0.55).")
     private double unhealthy = EvictionRates.USUAL.unhealthy();
 
     @Option(
             names = "--large-cluster-size-threshold",
             paramLabel = "NUMBER",
-            description = "Up to how many nodes a zone is small (default: 50).")
+            description = "The node count up to which a zone is considered small (default: 50).")
     private int large = EvictionRates.USUAL.large();
 
     @Option(
             names = "--terminated-pod-gc-threshold",
             paramLabel = "NUMBER",
-            description = "How many pods that have ended may stay; 0 for any number (default: 12500).")
+            description =
+                    "The number of terminated pods to keep before garbage collection; 0 keeps all (default: 12500).")
     private int ended = PodGarbage.USUAL_THRESHOLD;
 
     public List<Controller> in(List<Controller> controllers) {
-        check("--node-eviction-rate", usual >= 0 && Double.isFinite(usual), "a number from 0 on", usual);
+        check("--node-eviction-rate", usual >= 0 && Double.isFinite(usual), "a non-negative number", usual);
         check(
                 "--secondary-node-eviction-rate",
                 secondary >= 0 && Double.isFinite(secondary),
-                "a number from 0 on",
+                "a non-negative number",
                 secondary);
         check("--unhealthy-zone-threshold", unhealthy >= 0 && unhealthy <= 1, "between 0 and 1", unhealthy);
-        check("--large-cluster-size-threshold", large >= 0, "a number from 0 on", large);
+        check("--large-cluster-size-threshold", large >= 0, "a non-negative number", large);
         EvictionRates rates = new EvictionRates(usual, secondary, unhealthy, large);
         return controllers.stream()
                 .map(each -> switch (each) {

@@ -6,7 +6,7 @@ import io.davit.app.server.LeaderLeases;
 import io.davit.operator.runtime.lead.LeaseTimes;
 import picocli.CommandLine.Option;
 
-/** Which of several servers on one etcd runs the controllers. The flags and their defaults are kube-controller-manager's. */
+/** The leader election options, with kube-controller-manager's flag names and defaults. */
 final class LeaderFlags {
 
     @Option(
@@ -14,29 +14,31 @@ final class LeaderFlags {
             arity = "0..1",
             paramLabel = "BOOL",
             fallbackValue = "true",
-            description = "Whether one of several servers on the same etcd is elected to run the controllers, and the"
-                    + " others wait; false lets this one always run them (default: true).")
+            description =
+                    "Elects one of the servers that share an etcd to run the controllers; with false, this server always runs them (default: true).")
     private boolean elect = true;
 
     @Option(
             names = "--leader-elect-lease-duration",
             paramLabel = "TIME",
-            description = "How long the others wait for a leader that no longer renews its Lease (default: 15s).")
+            description = "How long candidates wait after the last Lease renewal before taking over (default: 15s).")
     private String lease = "15s";
 
     @Option(
             names = "--leader-elect-renew-deadline",
             paramLabel = "TIME",
-            description = "How long a leader acts that cannot renew its Lease (default: 10s).")
+            description = "How long the leader tries to renew its Lease before it stops leading (default: 10s).")
     private String deadline = "10s";
 
     @Option(
             names = "--leader-elect-retry-period",
             paramLabel = "TIME",
-            description = "The pause between two tries to get or renew the Lease (default: 2s).")
+            description = "The interval between attempts to acquire or renew the Lease (default: 2s).")
     private String retry = "2s";
 
-    /** @throws Problem when they do not go together */
+    /**
+     * @throws Problem if the durations are inconsistent
+     */
     LeaseTimes times() {
         LeaseTimes times;
         try {
@@ -46,7 +48,7 @@ final class LeaderFlags {
                     TimeFlag.positive("--leader-elect-retry-period", retry));
         } catch (IllegalArgumentException e) {
             throw new Problem(
-                    "--leader-elect-retry-period must be less than --leader-elect-renew-deadline, and that less"
+                    "--leader-elect-retry-period must be less than --leader-elect-renew-deadline, which must be less"
                             + " than --leader-elect-lease-duration, not " + retry + ", " + deadline + " and " + lease,
                     e);
         }

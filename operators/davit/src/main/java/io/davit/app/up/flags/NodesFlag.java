@@ -12,7 +12,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** The option of {@code davit up} that says which nodes to simulate. */
+/** The {@code davit up} option for simulated nodes. */
 public final class NodesFlag {
 
     @Spec(Spec.Target.MIXEE)
@@ -22,8 +22,7 @@ public final class NodesFlag {
             names = "--nodes",
             paramLabel = "NUMBER|FILE",
             description =
-                    "How many nodes to simulate, or a file that describes them, as kubectl get nodes -o yaml does. They"
-                            + " run no containers, but pods on them start, become ready and end (default: 1).")
+                    "The number of nodes to simulate, or a file in the format of kubectl get nodes -o yaml. Simulated nodes run no containers, but their pods start, become ready and terminate (default: 1).")
     private String nodes = "1";
 
     public List<Node> read() {

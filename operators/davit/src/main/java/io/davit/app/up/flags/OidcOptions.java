@@ -10,56 +10,64 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import tools.jackson.databind.node.ObjectNode;
 
-/** One issuer of tokens, as kube-apiserver's older options name it. */
+/** kube-apiserver's legacy {@code --oidc-*} flags, which configure a single issuer. */
 final class OidcOptions {
 
     @Option(
             names = "--oidc-issuer-url",
             paramLabel = "URL",
-            description = "Lets in users with ID tokens of this issuer; --authentication-config says more of it.")
+            description =
+                    "Accepts ID tokens from this OpenID Connect issuer; --authentication-config offers more settings.")
     private String issuer = "";
 
-    @Option(names = "--oidc-client-id", paramLabel = "ID", description = "The client that the tokens must be for.")
+    @Option(
+            names = "--oidc-client-id",
+            paramLabel = "ID",
+            description = "The client ID that tokens must be issued for.")
     private String client = "";
 
     @Option(
             names = "--oidc-ca-file",
             paramLabel = "FILE",
-            description = "Who certifies the issuer (default: as this machine).")
+            description = "The CA certificate for verifying the issuer (default: the system trust store).")
     private @Nullable Path authority;
 
     @Option(
             names = "--oidc-username-claim",
             paramLabel = "CLAIM",
-            description = "The claim with the user's name (default: sub).")
+            description = "The JWT claim to use as the user name (default: sub).")
     private String userClaim = "sub";
 
     @Option(
             names = "--oidc-username-prefix",
             paramLabel = "PREFIX",
-            description = "Comes before it; - is none (default: the issuer's URL and #, none for the claim email).")
+            description =
+                    "The prefix for user names; - disables it (default: the issuer URL and #, or none for the email claim).")
     private String userPrefix = "";
 
-    @Option(names = "--oidc-groups-claim", paramLabel = "CLAIM", description = "The claim with the user's groups.")
+    @Option(
+            names = "--oidc-groups-claim",
+            paramLabel = "CLAIM",
+            description = "The JWT claim to use as the user's groups.")
     private String groupsClaim = "";
 
-    @Option(names = "--oidc-groups-prefix", paramLabel = "PREFIX", description = "Comes before each group.")
+    @Option(names = "--oidc-groups-prefix", paramLabel = "PREFIX", description = "The prefix for group names.")
     private String groupsPrefix = "";
 
     @Option(
             names = "--oidc-required-claim",
             paramLabel = "CLAIM=VALUE",
-            description = "What tokens must have, too; may be repeated.")
+            description = "A claim and value that tokens must contain; repeatable.")
     private Map<String, String> required = new LinkedHashMap<>();
 
     boolean areGiven() {
         return !issuer.isEmpty() || !client.isEmpty();
     }
 
-    /** The same as an AuthenticationConfiguration. */
+    /** Returns the equivalent AuthenticationConfiguration. */
     String configuration() {
         if (issuer.isEmpty() || client.isEmpty()) {
-            throw new Problem("--oidc-issuer-url and --oidc-client-id need each other");
+            throw new Problem("--oidc-issuer-url and --oidc-client-id must be specified together");
         }
         ObjectNode root = Json.object()
                 .put("apiVersion", "apiserver.config.k8s.io/v1")
@@ -68,7 +76,7 @@ final class OidcOptions {
         ObjectNode described = entry.putObject("issuer").put("url", issuer);
         described.putArray("audiences").add(client);
         if (authority != null) {
-            described.put("certificateAuthority", SavedText.read("the file of --oidc-ca-file", authority));
+            described.put("certificateAuthority", SavedText.read("--oidc-ca-file", authority));
         }
         ObjectNode mappings = entry.putObject("claimMappings");
         mappings.putObject("username").put("claim", userClaim).put("prefix", userPrefix());

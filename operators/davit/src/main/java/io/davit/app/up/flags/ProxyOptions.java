@@ -11,48 +11,49 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** A proxy in front of the server that says for whom it asks. */
+/** The {@code --requestheader-*} flags for an authenticating proxy. */
 final class ProxyOptions {
 
     @Option(
             names = "--requestheader-client-ca-file",
             paramLabel = "FILE",
-            description = "Lets proxies with a certificate of this authority name the user in headers.")
+            description =
+                    "The CA certificate for verifying authenticating proxies, which pass the user in request headers.")
     private @Nullable Path authority;
 
     @Option(
             names = "--requestheader-allowed-names",
             paramLabel = "NAMES",
             split = ",",
-            description = "The common names that their certificates may have (default: any).")
+            description = "The allowed common names of proxy client certificates (default: any).")
     private List<String> names = List.of();
 
     @Option(
             names = "--requestheader-username-headers",
             paramLabel = "HEADERS",
             split = ",",
-            description = "Where they name the user (default: X-Remote-User).")
+            description = "Request headers for the user name (default: X-Remote-User).")
     private List<String> userHeaders = List.of("X-Remote-User");
 
     @Option(
             names = "--requestheader-uid-headers",
             paramLabel = "HEADERS",
             split = ",",
-            description = "Where they tell the user's UID (default: X-Remote-Uid).")
+            description = "Request headers for the user's UID (default: X-Remote-Uid).")
     private List<String> uidHeaders = List.of("X-Remote-Uid");
 
     @Option(
             names = "--requestheader-group-headers",
             paramLabel = "HEADERS",
             split = ",",
-            description = "Where they name the groups (default: X-Remote-Group).")
+            description = "Request headers for the user's groups (default: X-Remote-Group).")
     private List<String> groupHeaders = List.of("X-Remote-Group");
 
     @Option(
             names = "--requestheader-extra-headers-prefix",
             paramLabel = "PREFIXES",
             split = ",",
-            description = "What headers with more about the user begin with (default: X-Remote-Extra-).")
+            description = "Request header prefixes for extra user attributes (default: X-Remote-Extra-).")
     private List<String> extraPrefixes = List.of("X-Remote-Extra-");
 
     @Nullable
@@ -60,7 +61,7 @@ final class ProxyOptions {
         if (authority == null) {
             return null;
         }
-        String text = SavedText.read("the file of --requestheader-client-ca-file", authority);
+        String text = SavedText.read("--requestheader-client-ca-file", authority);
         try {
             return new TrustedProxies(
                     Pem.certificates(text.getBytes(StandardCharsets.US_ASCII)),
@@ -70,8 +71,7 @@ final class ProxyOptions {
                     groupHeaders,
                     extraPrefixes);
         } catch (GeneralSecurityException e) {
-            throw new Problem(
-                    "the file of --requestheader-client-ca-file " + authority + " holds no certificate in PEM", e);
+            throw new Problem("--requestheader-client-ca-file " + authority + " contains no PEM certificate", e);
         }
     }
 }

@@ -33,7 +33,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** The options of {@code davit up} that choose between simulated and real nodes. */
+/** The {@code davit up} options that select simulated or real nodes. */
 public final class RuntimeFlags {
 
     private static final int SSH = 22;
@@ -51,14 +51,13 @@ public final class RuntimeFlags {
             names = "--runtime",
             paramLabel = "RUNTIME",
             description =
-                    "What runs pods: simulated nodes, containerd on this machine (needs root), or none, for a server that"
-                            + " only other machines join (default: simulated).")
+                    "The pod runtime: simulated, containerd on this machine (requires root), or none for a control plane whose nodes are other machines (default: simulated).")
     private Choice choice = Choice.SIMULATED;
 
     @Option(
             names = "--cluster-cidr",
             paramLabel = "CIDR",
-            description = "The addresses of real pods; each node gets a /24 (default: " + PodRanges.USUAL + ").")
+            description = "The CIDR range for real pods; each node gets a /24 (default: " + PodRanges.USUAL + ").")
     private String range = PodRanges.USUAL;
 
     @Mixin
@@ -71,9 +70,9 @@ public final class RuntimeFlags {
     }
 
     /**
-     * Checks the options and the machine, and returns the controllers that real nodes need.
+     * Validates the options and the machine, and returns the controllers that real nodes need.
      *
-     * @param balancing whether LoadBalancers and Ingresses are served
+     * @param balancing whether LoadBalancer Services and Ingresses are served
      */
     public List<Controller> controllers(Path data, Reach reach, int port, boolean balancing) {
         refuse(isReal(), "--nodes", "is for --runtime simulated");
@@ -99,10 +98,10 @@ public final class RuntimeFlags {
     }
 
     /**
-     * Starts this machine's node beside the server, if it has one.
+     * Starts the local node agent, if this machine is a node.
      *
-     * @param failed is told why the node cannot go on
-     * @return what stops the agent, but no pod
+     * @param failed called if the node fails permanently
+     * @return a callback that stops the agent but leaves pods running
      */
     public Runnable startNode(Path administrator, PrintWriter out, Consumer<RuntimeException> failed) {
         NodeSettings settings = node;

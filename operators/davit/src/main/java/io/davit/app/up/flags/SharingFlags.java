@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 
-/** Whether a server shares its objects with others, and how. */
+/** The options for sharing a store with other servers. */
 public final class SharingFlags {
 
     @Mixin
@@ -24,26 +24,26 @@ public final class SharingFlags {
     private LeaderFlags leaders = new LeaderFlags();
 
     /**
-     * @param data the data directory; null when objects are in memory
-     * @return null for a server that has its objects for itself
+     * @param data the data directory; null for an in-memory server
+     * @return null for a standalone server
      */
     public @Nullable Sharing read(@Nullable Path data, Reach reach) {
         EtcdOptions named = etcd.read();
         if (named != null && cluster.isAsked()) {
-            throw new Problem("--cluster and --join start an etcd of their own: leave out --etcd-servers");
+            throw new Problem("--cluster and --join start their own etcd: omit --etcd-servers");
         }
         if (data == null && named != null) {
-            throw new Problem("--in-memory and --etcd-servers name two places for objects: give one");
+            throw new Problem("--in-memory and --etcd-servers are mutually exclusive");
         }
         if (data == null && cluster.isAsked()) {
-            throw new Problem("--in-memory keeps nothing, and a cluster does: leave it out");
+            throw new Problem("a cluster member needs persistent storage: omit --in-memory");
         }
         LeaseTimes times = leaders.times();
         MemberSettings member = data == null || named != null ? null : cluster.read(data, reach);
         return named == null && member == null ? null : new Sharing(named, member, leaders.leases(times));
     }
 
-    /** Tells how others join the cluster that was just begun, if one was. */
+    /** Prints the join command, if a new cluster was just created. */
     public void tellHowToJoin(PrintWriter out, Path data, Path kubeconfig) {
         cluster.tellHowToJoin(out, data, kubeconfig);
     }

@@ -13,25 +13,25 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Another server that knows whose tokens are. */
+/** The options for webhook token authentication. */
 final class TokenWebhookOptions {
 
     @Option(
             names = "--authentication-token-webhook-config-file",
             paramLabel = "FILE",
-            description = "A kubeconfig that names a server to be asked whose tokens are.")
+            description = "A kubeconfig file that defines the token authentication webhook.")
     private @Nullable Path file;
 
     @Option(
             names = "--authentication-token-webhook-cache-ttl",
             paramLabel = "TIME",
-            description = "How long its answers are remembered (default: 2m).")
+            description = "How long to cache the webhook's responses (default: 2m).")
     private String remembered = "2m";
 
     @Option(
             names = "--authentication-token-webhook-version",
             paramLabel = "VERSION",
-            description = "The version of authentication.k8s.io that it speaks: v1 or v1beta1 (default: v1beta1).")
+            description = "The webhook's authentication.k8s.io API version: v1 or v1beta1 (default: v1beta1).")
     private String version = "v1beta1";
 
     List<Authenticator> authenticators() {
@@ -43,8 +43,7 @@ final class TokenWebhookOptions {
         }
         WebhookTarget target = WebhookFile.read("--authentication-token-webhook-config-file", file);
         if (!target.server().getScheme().equals("https")) {
-            throw new Problem(
-                    "the server in " + file + " would get tokens in plain text: its URL must begin with https");
+            throw new Problem("the server in " + file + " would receive tokens in plain text: its URL must use https");
         }
         WebhookTokens webhook = new WebhookTokens(target, version);
         Duration time = TimeFlag.read("--authentication-token-webhook-cache-ttl", remembered);

@@ -9,16 +9,16 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The option of {@code davit up} that says who is told what requests took. It is kube-apiserver's. */
+/** The {@code davit up} option for tracing, named after kube-apiserver's flag. */
 public final class TracingFlags {
 
     @Option(
             names = "--tracing-config-file",
             paramLabel = "FILE",
-            description = "Sends traces to an OpenTelemetry collector: a TracingConfiguration.")
+            description = "A TracingConfiguration for exporting traces to an OpenTelemetry collector.")
     private @Nullable Path file;
 
-    /** Null when nobody is told. */
+    /** Returns the tracing settings, or null if tracing is disabled. */
     public @Nullable TracingSettings read() {
         Path configuration = file;
         if (configuration == null) {

@@ -6,20 +6,22 @@ import io.davit.app.client.Access;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Files that say how to reach a webhook of the server, in the format of a kubeconfig. */
+/** Reads webhook configuration files in kubeconfig format. */
 final class WebhookFile {
 
     private WebhookFile() {}
 
-    /** @param option which names the file */
+    /**
+     * @param option the flag that specified the file, for error messages
+     */
     static WebhookTarget read(String option, Path file) {
         if (Files.notExists(file)) {
-            throw new Problem("the file of " + option + " " + file + " does not exist");
+            throw new Problem(option + " " + file + " does not exist");
         }
         return read(file);
     }
 
-    /** One that another file names. */
+    /** Reads a file that another configuration file references. */
     static WebhookTarget read(Path file) {
         Access access = Access.read(file);
         return new WebhookTarget(access.server(), access.tls(), access.token());

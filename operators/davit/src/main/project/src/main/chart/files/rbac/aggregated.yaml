@@ -1,5 +1,5 @@
 # Which built-in roles get access to which CRDs.
 view: [webpages.example.com]
-# For a WebPage the operator creates only what the role edit may create itself, in the same namespace. Check that again when it does more.
+# The operator only creates objects that the edit role can already create in the same namespace. Review this if you extend it.
 edit: [webpages.example.com]
 admin: []

@@ -38,8 +38,8 @@ class AuditFlagsTest {
         String policy = file("policy.yaml", "kind: Policy");
 
         assertThatThrownBy(() -> read("--audit-log-path=x"))
-                .hasMessage("an audit needs --audit-policy-file: it says which requests are written down");
-        assertThatThrownBy(() -> read("--audit-policy-file=" + policy)).hasMessageContaining("needs --audit-log-path");
+                .hasMessage("audit logging requires --audit-policy-file");
+        assertThatThrownBy(() -> read("--audit-policy-file=" + policy)).hasMessageContaining("requires --audit-log-path");
         assertThatThrownBy(() -> read("--audit-policy-file=" + policy, "--audit-log-path=x"))
                 .hasMessageStartingWith("the audit policy " + policy + ": apiVersion: Unsupported value");
         assertThatThrownBy(() -> read("--audit-policy-file=missing", "--audit-log-path=x"))
@@ -55,15 +55,15 @@ class AuditFlagsTest {
                 "{current-context: a, contexts: [{name: a, context: {cluster: c}}], clusters: [{name: c, cluster: ";
 
         assertThatThrownBy(() -> read("--audit-policy-file=" + policy, "--audit-webhook-config-file=missing"))
-                .hasMessage("the file of --audit-webhook-config-file missing does not exist");
+                .hasMessage("--audit-webhook-config-file missing does not exist");
         assertThatThrownBy(() -> readWebhook(policy, "server: x")).hasMessageContaining("has no current-context");
         assertThatThrownBy(() -> readWebhook(policy, "{current-context: b, contexts: [{name: a}]}"))
-                .hasMessageContaining("has no entry \"b\" among its contexts");
+                .hasMessageContaining("has no entry \"b\" in contexts");
         assertThatThrownBy(() -> readWebhook(policy, head + "{server: example.com}}]}"))
-                .hasMessageContaining("names a server that is no URL: example.com");
+                .hasMessageContaining("has an invalid server URL: example.com");
         assertThatThrownBy(() -> readWebhook(
                         policy, head + "{server: 'https://a.example', certificate-authority: missing.crt}}]}"))
-                .hasMessageContaining("missing.crt does not exist; the kubeconfig");
+                .hasMessageContaining("missing.crt does not exist (referenced by the kubeconfig");
     }
 
     private @Nullable AuditOptions readWebhook(String policy, String text) throws IOException {

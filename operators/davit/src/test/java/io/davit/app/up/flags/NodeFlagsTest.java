@@ -22,7 +22,7 @@ class NodeFlagsTest {
             up --runtime=containerd --node-name=Big | --node-name must be
             up --runtime=containerd --container-runtime-endpoint=target/absent.sock | containers need
             node join --server=127.0.0.1:9 --token=x | --server must be a URL
-            node join --server=https://127.0.0.1:9 --token=abcdef.0123456789abcdef | --token must be the whole token
+            node join --server=https://127.0.0.1:9 --token=abcdef.0123456789abcdef | --token must be the full token
             node reset --data=target/absent | no node has run in target/absent
             image load target/absent.tar | target/absent.tar does not exist
             """)

@@ -22,14 +22,14 @@ class SharingFlagsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             --join 10.0.0.1:6443                                | --join needs --token
-            --token abcdef.0123456789abcdef                     | --join is missing
-            --cluster --join 10.0.0.1:6443                      | give one of them
-            --cluster --etcd-servers http://127.0.0.1:1         | leave out --etcd-servers
-            --cluster --in-memory                               | --in-memory keeps nothing
-            --force-new-cluster                                 | is for a member of a cluster
-            --cluster --etcd-program /nowhere/etcd              | /nowhere/etcd is no program that can be run
+            --token abcdef.0123456789abcdef                     | require --join
+            --cluster --join 10.0.0.1:6443                      | are mutually exclusive
+            --cluster --etcd-servers http://127.0.0.1:1         | omit --etcd-servers
+            --cluster --in-memory                               | omit --in-memory
+            --force-new-cluster                                 | requires a cluster member
+            --cluster --etcd-program /nowhere/etcd              | /nowhere/etcd is not an executable file
             --leader-elect-lease-duration 5s                    | must be less than
-            --leader-elect-retry-period soon                    | --leader-elect-retry-period must be a time such as 30s
+            --leader-elect-retry-period soon                    | --leader-elect-retry-period must be a duration such as 30s
             """)
     void tellsWhatDoesNotGoTogether(String flags, String said) {
         StringWriter err = new StringWriter();

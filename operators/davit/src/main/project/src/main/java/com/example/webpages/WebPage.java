@@ -6,7 +6,7 @@ import io.fabric8.kubernetes.model.annotation.Group;
 import io.fabric8.kubernetes.model.annotation.Version;
 import jakarta.validation.constraints.NotBlank;
 
-/** What users ask for. Its CustomResourceDefinition is made from this class. */
+/** The custom resource. Its CustomResourceDefinition is generated from this class. */
 @Group("example.com")
 @Version("v1")
 public class WebPage extends CustomResource<WebPage.Spec, WebPage.Status> implements Namespaced {

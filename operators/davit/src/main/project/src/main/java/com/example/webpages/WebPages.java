@@ -13,7 +13,7 @@ import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
 
-/** Serves each WebPage with nginx. Its methods say what should be there for a page; Davit makes it so, and keeps it so. */
+/** Serves each WebPage with nginx. The methods declare the desired objects, and Davit reconciles them. */
 @Operator
 class WebPages {
 
@@ -25,16 +25,16 @@ class WebPages {
     @Desired
     Deployment server(WebPage page, ConfigMap html) {
         return new DeploymentBuilder().withNewSpec()
-                // The Deployment finds its pods by their labels, and makes each from the template.
+                // The Deployment selects its pods by label, and creates them from the template.
                 .withNewSelector().withMatchLabels(labels(page)).endSelector()
                 .withNewTemplate()
                     .withNewMetadata().withLabels(labels(page)).endMetadata()
                     .withNewSpec()
                         .addNewContainer().withName("nginx").withImage("nginx:1.29")
-                            // Shows the volume "html" as a directory. Each further volume needs a directory of its own.
+                            // Mounts the volume "html". Each additional volume needs its own mount path.
                             .addNewVolumeMount().withName("html").withMountPath("/usr/share/nginx/html").endVolumeMount()
                         .endContainer()
-                        // The volume has a file for each entry of the ConfigMap.
+                        // The volume contains one file per ConfigMap key.
                         .addNewVolume().withName("html").withNewConfigMap().withName(name(html)).endConfigMap().endVolume()
                     .endSpec()
                 .endTemplate()
@@ -44,7 +44,7 @@ class WebPages {
     @Desired
     Service service(WebPage page) {
         return new ServiceBuilder().withNewSpec()
-                // Requests go to the pods with these labels.
+                // Routes traffic to the pods with these labels.
                 .withSelector(labels(page))
                 .addNewPort().withPort(80).endPort()
                 .endSpec().build();

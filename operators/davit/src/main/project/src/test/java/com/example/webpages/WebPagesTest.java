@@ -8,7 +8,7 @@ import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import org.junit.jupiter.api.Test;
 
-/** Runs the operators against an API server inside the test. */
+/** Runs the operators against an embedded API server. */
 @OperatorTest
 class WebPagesTest {
 
