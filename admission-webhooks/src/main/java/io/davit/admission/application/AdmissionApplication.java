@@ -64,7 +64,7 @@ public class AdmissionApplication {
                 .forEach(exception -> Gauge.builder(
                                 "davit.admission.exception.end.timestamp",
                                 () -> exception.end().getEpochSecond())
-                        .description("When an exception ends")
+                        .description("Expiry time of a policy exception")
                         .baseUnit("seconds")
                         .tag("exception", exception.name())
                         .register(meters));
@@ -86,14 +86,14 @@ public class AdmissionApplication {
         } catch (ClusterReader.Refused e) {
             watched.close();
             throw new StartFailure(
-                    "What the policies look at cannot be read: " + e.getMessage(),
-                    "For parameters in the cluster, add their resource to the chart's value policies.reads.");
+                    "Cannot read the objects that the policies reference: " + e.getMessage(),
+                    "For parameters in the cluster, add their resource to the chart value policies.reads.");
         }
     }
 
     @Bean
     Repeated parameterDiscovery(WatchedObjects watched) {
-        return new Repeated("discovery of parameters", DISCOVERY_INTERVAL, watched::start);
+        return new Repeated("parameter discovery", DISCOVERY_INTERVAL, watched::start);
     }
 
     @Bean

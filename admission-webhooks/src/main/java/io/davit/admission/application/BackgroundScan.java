@@ -35,12 +35,12 @@ final class BackgroundScan implements Runnable {
         this.limits = limits;
         this.clock = clock;
         this.results = MultiGauge.builder("davit.admission.scan.results")
-                .description("Objects of the last scan, by policy and result")
+                .description("Objects in the last scan, by policy and result")
                 .register(meters);
         Gauge.builder(
                         "davit.admission.scan.timestamp",
                         () -> last().map(each -> each.time().getEpochSecond()).orElse(0L))
-                .description("When the last scan began that came to its end")
+                .description("Start time of the last completed scan")
                 .baseUnit("seconds")
                 .register(meters);
         Gauge.builder(
@@ -66,7 +66,7 @@ final class BackgroundScan implements Runnable {
                         Tags.of("policy", each.policy(), "result", each.status().name()),
                         () -> tallies.getOrDefault(each, 0L)))
                 .toList());
-        reports.missed().forEach((resource, why) -> LOG.warn("The scan has left out {}: {}", resource, why));
+        reports.missed().forEach((resource, why) -> LOG.warn("The scan skipped {}: {}", resource, why));
         LOG.info("Scanned {} objects", reports.objects());
     }
 }

@@ -54,7 +54,7 @@ final class ConfiguredPolicies {
         } catch (UnreadableManifestException e) {
             throw new StartFailure(
                     String.valueOf(e.getMessage()),
-                    "Correct the policies; ./davit policy check tells their mistakes without a cluster.");
+                    "Fix the policies; ./davit policy check validates them without a cluster.");
         }
     }
 
@@ -68,7 +68,7 @@ final class ConfiguredPolicies {
             ReadyPolicies.parameter(name)
                     .filter(parameter -> !properties.parameters().containsKey(parameter))
                     .ifPresent(parameter -> {
-                        throw new UnreadableManifestException(name, "needs the parameter " + parameter);
+                        throw new UnreadableManifestException(name, "requires the parameter " + parameter);
                     });
         });
         return actions;
@@ -91,7 +91,7 @@ final class ConfiguredPolicies {
                     .flatMap(file -> required(file).stream())
                     .toList();
         } catch (IOException e) {
-            throw new UnreadableManifestException(directory.toString(), "is no directory that can be read");
+            throw new UnreadableManifestException(directory.toString(), "is not a readable directory");
         }
     }
 
@@ -99,7 +99,7 @@ final class ConfiguredPolicies {
         List<Manifest> found = Manifests.read(file);
         if (found.isEmpty()) {
             throw new UnreadableManifestException(
-                    file.toString(), "holds no manifests: nothing there has apiVersion and kind");
+                    file.toString(), "contains no manifests: no document has apiVersion and kind");
         }
         return found;
     }

@@ -24,7 +24,7 @@ final class Repeated implements SmartLifecycle {
         if (!pause.isPositive()) {
             throw new StartFailure(
                     "The interval of the " + name + " is " + pause.toSeconds() + "s.",
-                    "Give it one above zero, such as 10m.");
+                    "Set a positive interval, such as 10m.");
         }
         this.name = name;
         this.pause = pause;
@@ -54,7 +54,7 @@ final class Repeated implements SmartLifecycle {
             return true;
         } catch (RuntimeException e) {
             if (isRunning()) {
-                LOG.warn("The {} has failed: {}", name, e.getMessage());
+                LOG.warn("The {} failed: {}", name, e.getMessage());
             }
             return false;
         }

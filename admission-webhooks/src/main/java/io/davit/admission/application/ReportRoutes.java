@@ -29,13 +29,13 @@ final class ReportRoutes {
     @GetMapping("/policyreports")
     ResponseEntity<byte[]> reports(ServerHttpRequest request) {
         if (!isLocal(request.getRemoteAddress())) {
-            return text(HttpStatus.FORBIDDEN, "reports are served through kubectl port-forward only");
+            return text(HttpStatus.FORBIDDEN, "reports are only served through kubectl port-forward");
         }
         return scan.last()
                 .map(reports -> ResponseEntity.ok()
                         .contentType(MediaType.APPLICATION_JSON)
                         .body(Json.bytes(reports.toJson())))
-                .orElseGet(() -> text(HttpStatus.SERVICE_UNAVAILABLE, "no scan has come to its end yet"));
+                .orElseGet(() -> text(HttpStatus.SERVICE_UNAVAILABLE, "no scan has completed yet"));
     }
 
     /** Does not accept the whole loopback range, because service mesh sidecars forward remote requests from it. */

@@ -27,7 +27,7 @@ final class WatchdogApplication {
     @Bean
     Repeated watchdog(KubernetesClient client, WebhookProperties webhooks, AdmissionProperties properties) {
         if (webhooks.name() == null) {
-            throw new StartFailure("The watchdog does not know which webhooks to watch.", "Set davit.webhook.name.");
+            throw new StartFailure("No webhook is configured for the watchdog to monitor.", "Set davit.webhook.name.");
         }
         Watchdog watchdog = new Watchdog(
                 client,

@@ -87,7 +87,7 @@ final class ApiLayer implements AutoCloseable {
         }
 
         String message() {
-            return body.path("message").asString("the API server answered " + code);
+            return body.path("message").asString("the API server returned HTTP " + code);
         }
     }
 
@@ -151,7 +151,7 @@ final class ApiLayer implements AutoCloseable {
         Answer definition = get(path);
         for (int poll = 0; poll < POLLS && !definition.has("Established", "True"); poll++) {
             if (definition.has("NamesAccepted", "False")) {
-                return new Answer(CONFLICT, Json.object().put("message", "its names are those of another definition"));
+                return new Answer(CONFLICT, Json.object().put("message", "its names conflict with another CRD"));
             }
             LockSupport.parkNanos(POLL_NANOS);
             definition = get(path);

@@ -143,7 +143,7 @@ public final class ManifestCheck implements AutoCloseable {
             return List.of(new Finding(
                     "",
                     false,
-                    "not checked: nothing defines the kind " + manifest.kind().kind() + " of "
+                    "not checked: unknown kind " + manifest.kind().kind() + " in "
                             + manifest.kind().apiVersion() + "; add its CustomResourceDefinition"));
         }
         if (!answer.isOk()) {

@@ -77,7 +77,7 @@ public final class WatchedObjects implements AutoCloseable {
                                 unserved.remove(needed);
                             },
                             () -> LOG.warn(
-                                    "Policies find no parameters of {}, which the cluster does not serve",
+                                    "Policy parameters of kind {} are unavailable, because the cluster does not serve it",
                                     needed.kind()));
         }
     }

@@ -28,7 +28,7 @@ final class IngressHosts implements JavaPolicy {
 
     @Override
     public String description() {
-        return "Each host belongs to the Ingresses of one namespace. In Java, so it cannot be exported.";
+        return "A host may only be used by Ingresses in one namespace. Implemented in Java, so it cannot be exported.";
     }
 
     @Override
@@ -50,7 +50,7 @@ final class IngressHosts implements JavaPolicy {
                 .filter(host -> !before.contains(host))
                 .filter(host -> known.find(BY_HOST, host).stream()
                         .anyMatch(other -> !Meta.of(other).namespace().equals(namespace)))
-                .map(host -> "the host " + host + " is taken by an Ingress in another namespace")
+                .map(host -> "the host " + host + " is already used by an Ingress in another namespace")
                 .toList();
     }
 

@@ -108,7 +108,7 @@ public final class ReadyPolicies {
         for (String parameter : parameters) {
             if (!known.contains(parameter)) {
                 throw new UnreadableManifestException(
-                        parameter, "is no parameter of a ready-made policy; these are: " + String.join(", ", known));
+                        parameter, "is not a parameter of a bundled policy; valid parameters: " + String.join(", ", known));
             }
         }
     }
@@ -117,7 +117,7 @@ public final class ReadyPolicies {
         Matcher matcher = VERSION.matcher(version);
         if (!matcher.matches()) {
             throw new UnreadableManifestException(
-                    POD_SECURITY_VERSION, "must be a release from v1.25 on, such as v1.30, not '" + version + "'");
+                    POD_SECURITY_VERSION, "must be v1.25 or later, such as v1.30, not '" + version + "'");
         }
         for (JsonNode variable : policy.at("/spec/variables")) {
             if (variable.path("name").asString("").equals("minorVersion")) {
@@ -132,7 +132,7 @@ public final class ReadyPolicies {
      */
     private static List<ObjectNode> bound(String name, Action action) {
         if (!names().contains(name)) {
-            throw new UnreadableManifestException(name, "is no policy: ./davit policy list names those that there are");
+            throw new UnreadableManifestException(name, "is not a known policy: see ./davit policy list");
         }
         if (inJava(name).isPresent()) {
             return List.of(binding(name, action));

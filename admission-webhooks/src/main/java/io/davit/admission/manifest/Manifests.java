@@ -60,7 +60,7 @@ public final class Manifests {
                 collect(name, document.line(), document.root(), all);
                 if (all.size() > before && !document.duplicates().isEmpty()) {
                     throw new UnreadableManifestException(
-                            name, "has a key twice: " + String.join(", ", document.duplicates()));
+                            name, "has duplicate keys: " + String.join(", ", document.duplicates()));
                 }
             }
             return all;

@@ -88,7 +88,7 @@ public final class Refusals {
     public List<String> lines() {
         List<String> lines = new ArrayList<>();
         policies.forEach((name, policy) -> {
-            lines.add("%s would have refused %d of %d writes".formatted(name, policy.refused, policy.judged));
+            lines.add("%s would have denied %d of %d writes".formatted(name, policy.refused, policy.judged));
             policy.mostFrequentFirst()
                     .limit(SHOWN)
                     .forEach(each -> lines.add("  %d x %s by %s: %s"
@@ -102,10 +102,10 @@ public final class Refusals {
             }
         });
         if (withoutEarlierState > 0) {
-            lines.add("Updates judged as creations, since the log has no earlier state: " + withoutEarlierState);
+            lines.add("Updates evaluated as creates, because the log has no previous state: " + withoutEarlierState);
         }
         if (withoutObject > 0) {
-            lines.add("Writes not judged, since they are not logged at the level RequestResponse: " + withoutObject);
+            lines.add("Writes not evaluated, because they are not logged at level RequestResponse: " + withoutObject);
         }
         return lines;
     }

@@ -32,7 +32,7 @@ final class JunitReport {
             xml.writeEndDocument();
             xml.close();
         } catch (XMLStreamException e) {
-            throw new IllegalStateException("a text cannot be written", e);
+            throw new IllegalStateException("cannot write the JUnit report", e);
         }
         return text + "\n";
     }

@@ -99,7 +99,7 @@ public final class Reports {
 
     private static String message(Result result) {
         String all = String.join("; ", result.messages());
-        return (result.exception().isEmpty() ? "" : "excepted by " + result.exception() + ": ")
+        return (result.exception().isEmpty() ? "" : "exempted by " + result.exception() + ": ")
                 + (all.length() > LONGEST_MESSAGE
                         ? all.substring(0, all.offsetByCodePoints(LONGEST_MESSAGE, -1)) + "…"
                         : all);

@@ -32,7 +32,7 @@ public final class Export {
             if (java.stream().anyMatch(policy -> policy.name().equals(bound))) {
                 throw new UnreadableManifestException(
                         bound,
-                        "is written in Java, so a cluster cannot evaluate it by itself: the webhook service does");
+                        "is written in Java, so only the webhook service can evaluate it");
             }
             if (PolicyObjects.is(object, PolicyObjects.VALIDATING)) {
                 exceptions.stream()

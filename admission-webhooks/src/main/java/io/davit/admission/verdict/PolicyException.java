@@ -74,7 +74,7 @@ public record PolicyException(
                         .invalid(
                                 spec.at("until"),
                                 text,
-                                "must be a day or a time, such as 2027-03-31 or 2027-03-31T12:00:00Z");
+                                "must be a date or a timestamp, such as 2027-03-31 or 2027-03-31T12:00:00Z");
             }
             return Instant.EPOCH;
         }
@@ -84,16 +84,16 @@ public record PolicyException(
         FieldErrors errors = spec.errors();
         Names.dns1123Label(name).forEach(why -> errors.invalid(FieldPath.of("metadata", "name"), name, why));
         if (policies.isEmpty()) {
-            errors.required(spec.at("policies"), "name at least one policy");
+            errors.required(spec.at("policies"), "specify at least one policy");
         }
         if (namespaces.isEmpty() && names.isEmpty()) {
-            errors.required(spec.at("namespaces"), "name namespaces, names or both");
+            errors.required(spec.at("namespaces"), "specify namespaces, names or both");
         }
         namespaces.forEach(
                 each -> Names.dns1123Label(each).forEach(why -> errors.invalid(spec.at("namespaces"), each, why)));
         names.stream()
                 .filter(each -> prefix(each).contains("*"))
-                .forEach(each -> errors.invalid(spec.at("names"), each, "may have a star only at its end"));
+                .forEach(each -> errors.invalid(spec.at("names"), each, "may only contain * at the end"));
     }
 
     private static String prefix(String name) {

@@ -38,13 +38,13 @@ public final class PolicyFiles {
                 .filter(policy -> !titles.contains(policy))
                 .findFirst()
                 .ifPresent(missing -> {
-                    throw each.refused("it names the " + missing + ", which is not among the policies");
+                    throw each.refused("it references the " + missing + ", which is not among the policies");
                 }));
         Map<String, Manifest> seen = new HashMap<>();
         for (Manifest each : all) {
             Manifest first = seen.putIfAbsent(each.title(), each);
             if (first != null) {
-                throw each.refused(each.title() + " is in " + first.file() + ", too");
+                throw each.refused(each.title() + " is also defined in " + first.file());
             }
         }
         return all;
@@ -79,7 +79,7 @@ public final class PolicyFiles {
                 || kind.kind().contains("AdmissionPolicy")
                 || kind.kind().equals(PolicyException.KIND.kind());
         if (meant && !kind.equals(PolicyException.KIND)) {
-            throw manifest.refused("there is no kind " + kind.kind() + " in " + kind.apiVersion()
+            throw manifest.refused("unknown kind " + kind.kind() + " in " + kind.apiVersion()
                     + "; policies and bindings are in admissionregistration.k8s.io/v1, exceptions in davit.io/v1");
         }
         if (kind.group().endsWith("kyverno.io") || kind.group().endsWith("gatekeeper.sh")) {

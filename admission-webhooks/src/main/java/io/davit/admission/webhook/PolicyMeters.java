@@ -33,7 +33,7 @@ final class PolicyMeters {
 
     private Timer timer(Series series) {
         return Timer.builder("davit.admission.policy.check.duration")
-                .description("Time that a policy takes for a request")
+                .description("Policy evaluation time per request")
                 .tag("policy", series.policy())
                 .tag("enforcement_action", series.outcome().name().toLowerCase(Locale.ROOT))
                 .serviceLevelObjectives(BUCKETS)

@@ -47,7 +47,7 @@ final class ReviewResponse {
         }
         if (!review.path("apiVersion").asString("").equals(VERSION)
                 || !review.path("kind").asString("").equals(KIND)) {
-            throw new BadReview("this is no " + KIND + " of " + VERSION);
+            throw new BadReview("the body is not an " + KIND + " of " + VERSION);
         }
         for (String field : List.of("uid", "operation", "resource", "kind")) {
             if (!review.path("request").hasNonNull(field)) {

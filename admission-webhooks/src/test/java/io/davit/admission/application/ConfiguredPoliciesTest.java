@@ -49,10 +49,10 @@ class ConfiguredPoliciesTest {
                         "own:",
                         "ValidatingAdmissionPolicy other, which is not among"),
                 Arguments.of(
-                        Examples.PILOT + "---\n" + Examples.PILOT, "MutatingAdmissionPolicy pilot is in", "own, too"),
+                        Examples.PILOT + "---\n" + Examples.PILOT, "MutatingAdmissionPolicy pilot is also defined in", "own"),
                 Arguments.of(
                         Examples.PILOT.replace("k8s.io/v1", "k8s.io/v2"),
-                        "there is no kind",
+                        "unknown kind",
                         "admissionregistration.k8s.io/v1"),
                 Arguments.of(
                         "{apiVersion: kyverno.io/v1, kind: ClusterPolicy, metadata: {name: a}}",
@@ -66,12 +66,12 @@ class ConfiguredPoliciesTest {
                 Arguments.of(
                         Examples.exception("a", "image-tags", "shop", "'*a'", "2027-01-01"),
                         "spec.names",
-                        "only at its end"),
+                        "only contain * at the end"),
                 Arguments.of(
                         Examples.exception("a", "image-tag", "shop", "", "2027-01-01"),
                         "image-tag,",
                         "not among the policies"),
-                Arguments.of("action: Deny", "own", "holds no manifests"));
+                Arguments.of("action: Deny", "own", "contains no manifests"));
     }
 
     @ParameterizedTest
@@ -88,9 +88,9 @@ class ConfiguredPoliciesTest {
         assertThatThrownBy(() -> read(Map.of("ready.image-tags", "Enforce"), Clock.systemUTC()))
                 .hasMessageContaining("must be true, false, Deny, Warn or Audit");
         assertThatThrownBy(() -> read(Map.of("ready.image-registries", "true"), Clock.systemUTC()))
-                .hasMessage("image-registries needs the parameter registries");
+                .hasMessage("image-registries requires the parameter registries");
         assertThatThrownBy(() -> read(Map.of("parameters.registry", "a"), Clock.systemUTC()))
-                .hasMessageContaining("these are: labels, podSecurityVersion, registries");
+                .hasMessageContaining("valid parameters: labels, podSecurityVersion, registries");
     }
 
     @Test

@@ -39,15 +39,15 @@ class ReplayTest {
 
         assertThat(replay(events, Instant.MIN).lines())
                 .containsExactly(
-                        "image-tags would have refused 2 of 3 writes",
+                        "image-tags would have denied 2 of 3 writes",
                         "  1 x Deployment default/bad by admin: each image must have a tag other than latest",
                         "  1 x Deployment default/good by admin: each image must have a tag other than latest");
         assertThat(replay(events, Instant.now()).any()).isFalse();
 
         events.forEach(event -> event.remove("responseObject"));
         assertThat(replay(events, Instant.MIN).lines())
-                .startsWith("image-tags would have refused 1 of 2 writes")
-                .endsWith("Writes not judged, since they are not logged at the level RequestResponse: 2");
+                .startsWith("image-tags would have denied 1 of 2 writes")
+                .endsWith("Writes not evaluated, because they are not logged at level RequestResponse: 2");
 
         events.forEach(event -> event.remove("requestObject"));
         assertThat(replay(events, Instant.MIN).lacksObjects()).isTrue();

@@ -101,7 +101,7 @@ class ManifestCheckTest {
                 """;
         assertThat(findings(List.of(), boat)).singleElement().satisfies(finding -> {
             assertThat(finding.refused()).isFalse();
-            assertThat(finding.message()).contains("nothing defines the kind Boat of example.com/v1");
+            assertThat(finding.message()).contains("unknown kind Boat in example.com/v1");
         });
         assertThat(findings(List.of(), boat + """
                 ---

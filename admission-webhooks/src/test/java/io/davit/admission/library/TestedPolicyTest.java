@@ -41,7 +41,7 @@ class TestedPolicyTest {
     void saysWhatExamplesAre() {
         assertThatThrownBy(() -> TestedPolicy.in(directory))
                 .isInstanceOf(UnreadableManifestException.class)
-                .hasMessageContaining("has no examples: objects in good.yaml and bad.yaml");
+                .hasMessageContaining("has no examples: add objects in good.yaml and bad.yaml");
     }
 
     private void write(String file, String text) throws IOException {

@@ -152,7 +152,7 @@ final class Autoscaler {
                             withHistory(announced.build()),
                             HorizontalPodAutoscaler.class);
         } catch (KubernetesClientException e) {
-            LOG.debug("{} scales without having written so: {}", key, reason(e));
+            LOG.debug("{}: scaling although the scaling history could not be saved: {}", key, reason(e));
         }
     }
 

@@ -44,7 +44,7 @@ final class AutoscalerMeters implements AutoCloseable {
         this.registry = telemetry.meters();
         this.tags = telemetry.tags();
         this.count = Gauge.builder(NAME + "num.horizontal.pod.autoscalers", desired, Map::size)
-                .description("HorizontalPodAutoscalers that are looked after")
+                .description("HorizontalPodAutoscalers managed by this operator")
                 .tags(tags)
                 .register(registry);
     }
@@ -59,12 +59,12 @@ final class AutoscalerMeters implements AutoCloseable {
         String error = error(status);
         Tags result = tags.and("action", error.equals("none") ? action(status) : "none", "error", error);
         Counter.builder(NAME + "reconciliations")
-                .description("Reconciles of HorizontalPodAutoscalers, by action and error")
+                .description("HorizontalPodAutoscaler reconciliations, by action and error")
                 .tags(result)
                 .register(registry)
                 .increment();
         Timer.builder(NAME + "reconciliation.duration")
-                .description("Time that it takes to look at a HorizontalPodAutoscaler")
+                .description("Duration of a HorizontalPodAutoscaler reconciliation")
                 .tags(result)
                 .serviceLevelObjectives(BUCKETS)
                 .register(registry)
@@ -75,7 +75,7 @@ final class AutoscalerMeters implements AutoCloseable {
         AtomicInteger replicas = new AtomicInteger();
         return new Desired(
                 Gauge.builder(NAME + "desired.replicas", replicas, AtomicInteger::get)
-                        .description("Replicas that a HorizontalPodAutoscaler wants")
+                        .description("Desired replicas of a HorizontalPodAutoscaler")
                         .tags(tags.and(
                                 "namespace", Objects.requireNonNullElse(key.namespace(), ""), "hpa_name", key.name()))
                         .register(registry),

@@ -57,7 +57,7 @@ final class OwnershipCheck {
         cluster.onStop(gauges);
         gauges.add(
                 "davit.hpa.active",
-                "Whether this operator scales workloads; not while another controller does",
+                "Whether this operator is scaling workloads; 0 while another autoscaling controller is",
                 "name",
                 key.name(),
                 this,
@@ -112,7 +112,7 @@ final class OwnershipCheck {
                 log(
                         Level.INFO,
                         "Another autoscaling controller is running, such as kube-controller-manager's: this operator"
-                                + " stands by until that runs with --controllers=*,-horizontal-pod-autoscaler-controller");
+                                + " stands by until kube-controller-manager runs with --controllers=*,-horizontal-pod-autoscaler-controller");
         }
         if (finding == Finding.OUTDATED) {
             Canary.reset(cluster.api(), canary.get(), now);

@@ -74,7 +74,7 @@ final class Routes {
         String target = visit.target();
         if (CrossSite.isForbidden(visit.request())) {
             return Replies.refuse(
-                    visit, new ApiException(Reason.FORBIDDEN, "requests from pages of other sites are forbidden"));
+                    visit, new ApiException(Reason.FORBIDDEN, "cross-site requests are forbidden"));
         }
         if (!target.startsWith(ROOT)) {
             return target.equals("/console") ? Replies.redirect(visit, ROOT) : null;
@@ -138,7 +138,7 @@ final class Routes {
 
     private Visitor redeem(String code) {
         Visitor visitor = codes.take(Secrets.normalize(code))
-                .orElseThrow(() -> new ApiException(Reason.UNAUTHORIZED, "the code is wrong, used or expired"));
+                .orElseThrow(() -> new ApiException(Reason.UNAUTHORIZED, "the code is invalid, already used or expired"));
         host.codeUsed();
         return visitor;
     }

@@ -46,8 +46,7 @@ class KubeconfigCommandTest {
                 .as(said)
                 .isZero();
 
-        assertThat(said)
-                .contains("jane is bound to ClusterRole \"cluster-admin\" in namespace \"default\"");
+        assertThat(said).contains("jane is bound to ClusterRole \"cluster-admin\" in namespace \"default\"");
         assertThat(said).contains("export KUBECONFIG=" + file());
         try (Api asJane = new Api(Access.read(file()))) {
             assertThat(asJane.get(PODS.formatted("default")).code()).isEqualTo(200);
@@ -75,8 +74,7 @@ class KubeconfigCommandTest {
         assertThat(run("--user", "eve", "--role", "edti")).isEqualTo(1);
         assertThat(said).contains("ClusterRole \"edti\" not found on " + launch.address());
         assertThat(run("--user", "eve", "--role", "edti", "-n", "default")).isEqualTo(1);
-        assertThat(said)
-                .contains("neither a ClusterRole \"edti\" nor a Role with that name in namespace \"default\"");
+        assertThat(said).contains("neither a ClusterRole \"edti\" nor a Role with that name in namespace \"default\"");
         assertThat(file()).doesNotExist();
     }
 

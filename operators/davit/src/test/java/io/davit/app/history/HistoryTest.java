@@ -146,7 +146,8 @@ class HistoryTest {
                         "Older revisions have been compacted.");
         assertThat(third).isGreaterThan(second);
         assertThatThrownBy(() -> told(Output.TEXT, "cm", "m", second - 1, 0))
-                .hasMessage("resourceVersion " + (second - 1) + " has been compacted: the oldest available is " + second);
+                .hasMessage(
+                        "resourceVersion " + (second - 1) + " has been compacted: the oldest available is " + second);
     }
 
     @Test
@@ -206,8 +207,7 @@ class HistoryTest {
         assertThatThrownBy(() -> text("boats", "b")).hasMessage("the server doesn't have a resource type \"boats\"");
         assertThatThrownBy(() -> text("cm", "nope"))
                 .hasMessage("configmaps \"nope\" in default not found, now or in the retained history");
-        assertThatThrownBy(() -> text("node", "n"))
-                .hasMessage("nodes \"n\" not found, now or in the retained history");
+        assertThatThrownBy(() -> text("node", "n")).hasMessage("nodes \"n\" not found, now or in the retained history");
     }
 
     @Test

@@ -42,13 +42,12 @@ class HpaCommandTest {
 
             assertThat(run(kubeconfig, "explain", "web", "-n", "shop"))
                     .startsWith("shop/web scales Deployment web, which has 3 of 2 to 10 replicas.")
-                    .contains("1. The Resource metric says nothing.", "So it stays at 3 replicas.")
+                    .contains("1. The Resource metric is unavailable.", "Result: stay at 3 replicas.")
                     .contains("hpa.davit.io/record=true");
             assertThat(run(kubeconfig, "explain", "web"))
-                    .startsWith(
-                            "davit hpa explain: HorizontalPodAutoscaler \"web\" not found in namespace default");
+                    .startsWith("davit hpa explain: HorizontalPodAutoscaler \"web\" not found in namespace default");
             assertThat(run(kubeconfig, "replay", "web", "-n", "shop"))
-                    .startsWith("davit hpa replay: shop/web has recorded no load: give one with --load steps");
+                    .startsWith("davit hpa replay: shop/web has no recorded load: specify one with --load steps");
             assertThat(run(kubeconfig, "replay", "web", "-n", "shop", "--load", "steps", "--set", "maxReplicas=5"))
                     .contains("+ with the change", "peak at 5 replicas instead of");
             assertThat(run(kubeconfig, "replay", "web", "-n", "shop", "--load", "steps", "--set", "behavior.up.x=5"))

@@ -115,7 +115,7 @@ class PolicyCommandTest {
         String log = files.resolve("audit.log").toString();
         assertThat(run("replay", "-p", "image-tags", log)).isEqualTo(1);
         assertThat(said.toString()).isEqualTo("""
-                image-tags would have refused 2 of 2 writes
+                image-tags would have denied 2 of 2 writes
                   2 x Pod shop/web-* by jane: each image must have a tag other than latest
                 Lines that are not valid JSON: 1
                 """);

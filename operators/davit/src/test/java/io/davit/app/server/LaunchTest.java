@@ -47,7 +47,9 @@ public class LaunchTest {
 
             assertThatThrownBy(() -> Launch.of(second))
                     .isInstanceOf(Problem.class)
-                    .hasMessage("port " + port + " is in use: stop the process that is listening on it, or choose another port with --port");
+                    .hasMessage(
+                            "port " + port
+                                    + " is in use: stop the process that is listening on it, or choose another port with --port");
         }
         Launch.of(inData()).close();
     }

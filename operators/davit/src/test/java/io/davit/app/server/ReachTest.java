@@ -36,8 +36,7 @@ class ReachTest {
     @Test
     void whatIsNoAddressIsNamed() {
         assertThatThrownBy(() -> Reach.of("localhost", null))
-                .hasMessage(
-                        "--bind-address must be an IP address, not \"localhost\"; use 0.0.0.0 for all interfaces");
+                .hasMessage("--bind-address must be an IP address, not \"localhost\"; use 0.0.0.0 for all interfaces");
         assertThatThrownBy(() -> Reach.of("0.0.0.0", "127.0.0.1"))
                 .hasMessage("--advertise-address must be an address that other machines can use, not 127.0.0.1");
     }

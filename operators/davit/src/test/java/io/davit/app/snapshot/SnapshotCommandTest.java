@@ -50,7 +50,8 @@ class SnapshotCommandTest {
                     .isEqualTo(1);
             assertThat(run("snapshot", "restore", snapshot.toString(), "--data", data.toString()))
                     .isEqualTo(1);
-            assertThat(said.toString()).contains("already exists: specify a new directory", "is in use by another Davit");
+            assertThat(said.toString())
+                    .contains("already exists: specify a new directory", "is in use by another Davit");
         }
         Path fresh = temp.resolve("fresh");
         assertThat(run("snapshot", "restore", snapshot.toString(), "--data", fresh.toString()))

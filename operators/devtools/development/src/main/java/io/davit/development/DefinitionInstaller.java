@@ -54,9 +54,9 @@ final class DefinitionInstaller implements SmartInitializingSingleton {
             return Definitions.of(classes, LOG::warn);
         } catch (DefinitionMistakes e) {
             throw new StartFailure(
-                    "Custom resources are written in a way that no definition describes:\n\n    "
+                    "Cannot generate CRDs from these custom resource classes:\n\n    "
                             + String.join("\n    ", e.mistakes()),
-                    "Correct the classes; each line names the remedy.");
+                    "Fix the classes as each line describes.");
         }
     }
 
@@ -70,7 +70,7 @@ final class DefinitionInstaller implements SmartInitializingSingleton {
             client.resource(definition)
                     .waitUntilCondition(DefinitionInstaller::isEstablished, SECONDS_TO_ESTABLISH, TimeUnit.SECONDS);
         } catch (KubernetesClientException e) {
-            LOG.warn("The definition {} is not installed as the classes say: {}", name, reason(e));
+            LOG.warn("CRD {} is not installed as generated from the classes: {}", name, reason(e));
         }
     }
 

@@ -43,8 +43,8 @@ final class OnNoNamedCluster extends SpringBootCondition {
                 .or(() -> clusters(environment))
                 .or(OnNoNamedCluster::serviceAccount)
                 .or(() -> kubectlsOwn(environment))
-                .map(each -> ConditionOutcome.noMatch(each + " names a cluster"))
-                .orElseGet(() -> ConditionOutcome.match("no cluster is named"));
+                .map(each -> ConditionOutcome.noMatch(each + " configures a cluster"))
+                .orElseGet(() -> ConditionOutcome.match("no cluster is configured"));
     }
 
     private static boolean isPackaged(@Nullable ClassLoader loader) {

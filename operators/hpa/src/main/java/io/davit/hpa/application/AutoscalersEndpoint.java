@@ -59,7 +59,7 @@ final class AutoscalersEndpoint {
     WebEndpointResponse<String> replay(
             @Selector String namespace, @Selector String name, @Selector String load, @Nullable List<String> set) {
         if (!load.equals(RECORDED) && !Replay.MADE_UP.contains(load)) {
-            return refusal("there is no load \"" + load + "\": take recorded, steps, spike or daily");
+            return refusal("unknown load \"" + load + "\": use recorded, steps, spike or daily");
         }
         try {
             List<SpecChange> changes = set == null

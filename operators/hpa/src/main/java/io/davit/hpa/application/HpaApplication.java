@@ -73,8 +73,8 @@ public class HpaApplication {
         }
         if (!isAddress(url.replace("{namespace}", "default"))) {
             throw new StartFailure(
-                    "davit.hpa.prometheus.url is no address of a server: " + url,
-                    "Give it one such as http://prometheus.monitoring:9090.");
+                    "davit.hpa.prometheus.url is not a valid server URL: " + url,
+                    "Set it to a URL such as http://prometheus.monitoring:9090.");
         }
         return new Prometheus(url, server.timeout(), server.maxAge(), server.tokenFile());
     }

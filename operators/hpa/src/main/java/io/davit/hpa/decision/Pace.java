@@ -56,8 +56,8 @@ final class Pace {
                     .max(BY_REPLICAS)
                     .orElse(asked);
             return highest.replicas() == desired
-                    ? Limited.stable(desired, "nothing more was asked for in the last " + usual + " s")
-                    : Limited.heldUp(desired, highest.replicas(), because("most", usual, highest));
+                    ? Limited.stable(desired, "no higher recommendation in the last " + usual + " s")
+                    : Limited.heldUp(desired, highest.replicas(), because("highest", usual, highest));
         }
         int up = window(behavior.getScaleUp(), 0);
         int down = window(behavior.getScaleDown(), usual);
@@ -69,14 +69,14 @@ final class Pace {
                 .orElse(asked);
         int stable = Math.min(Math.max(current, lowest.replicas()), highest.replicas());
         return stable == desired
-                ? Limited.stable(desired, "nothing else was asked for within the stabilization windows")
+                ? Limited.stable(desired, "no conflicting recommendation within the stabilization windows")
                 : desired >= current
-                        ? Limited.heldDown(desired, stable, because("least", up, lowest))
-                        : Limited.heldUp(desired, stable, because("most", down, highest));
+                        ? Limited.heldDown(desired, stable, because("lowest", up, lowest))
+                        : Limited.heldUp(desired, stable, because("highest", down, highest));
     }
 
     private String because(String which, int seconds, Recommendation found) {
-        return "the %s that was asked for in the last %d s is %d%s"
+        return "the %s recommendation in the last %d s is %d%s"
                 .formatted(which, seconds, found.replicas(), found.at().equals(now) ? "" : ", at " + found.at());
     }
 
@@ -97,7 +97,7 @@ final class Pace {
     Limited limit(int current, int desired, int least, int most) {
         if (behavior == null) {
             int limit = Math.max(2 * current, 4);
-            String because = "at once, at most twice as many or 4: " + limit;
+            String because = "one step may scale up to twice the current replicas or to 4, whichever is greater: " + limit;
             if (desired < least) {
                 return Limited.tooFew(desired, least);
             }

@@ -7,14 +7,14 @@ public enum Standing {
     ENDED(Group.IGNORED, "has ended"),
     PENDING(Group.UNREADY, "has not started yet"),
     UNMEASURED(Group.MISSING, "has no metric"),
-    UNKNOWN(Group.UNREADY, "does not tell yet whether it is ready"),
-    STARTING(Group.UNREADY, "started a short time ago and is not ready"),
-    JUST_READY(Group.UNREADY, "was not ready yet when its measurement began"),
+    UNKNOWN(Group.UNREADY, "has no readiness status yet"),
+    STARTING(Group.UNREADY, "started recently and is not ready"),
+    JUST_READY(Group.UNREADY, "was not yet ready when its sample window began"),
     NEVER_READY(Group.UNREADY, "has not been ready since it started"),
     /** Safe mode only. */
     NOT_READY(Group.UNREADY, "is not ready"),
     /** Safe mode only. */
-    WARMING_UP(Group.UNREADY, "has not been ready for a minute yet");
+    WARMING_UP(Group.UNREADY, "has been ready for less than a minute");
 
     /** How the algorithm treats a pod. */
     enum Group {

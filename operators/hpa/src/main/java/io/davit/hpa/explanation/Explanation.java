@@ -38,20 +38,20 @@ final class Explanation {
         switch (decision.outcome()) {
             case Outcome.Disabled disabled ->
                 step(
-                        "It has no replicas, and no autoscaler took them: autoscaling is off until somebody gives it one.");
-            case Outcome.OutOfBounds bounds -> step(decision.reason() + ": that needs no metrics.");
+                        "The target was scaled to zero by something other than the autoscaler: autoscaling is disabled until it has a replica.");
+            case Outcome.OutOfBounds bounds -> step(decision.reason() + ": metrics are not evaluated.");
             case Outcome.Unknown unknown -> unknown(unknown);
             case Outcome.Measured measured -> {
                 if (decision.answers().size() > 1) {
-                    step("The most counts: " + replicas(decision.asked()) + ", for " + measured.metric() + ".");
+                    step("The highest recommendation wins: " + replicas(decision.asked()) + ", from " + measured.metric() + ".");
                 }
                 decision.limits().forEach(this::limit);
             }
         }
         text.append(
                 decision.isChange()
-                        ? "%nSo it goes from %d to %s.%n".formatted(decision.current(), replicas(decision.replicas()))
-                        : "%nSo it stays at %s.%n".formatted(replicas(decision.replicas())));
+                        ? "%nResult: scale from %d to %s.%n".formatted(decision.current(), replicas(decision.replicas()))
+                        : "%nResult: stay at %s.%n".formatted(replicas(decision.replicas())));
         return text.toString();
     }
 
@@ -68,8 +68,8 @@ final class Explanation {
         boolean isSomeKnown = decision.answers().stream().anyMatch(Answer.Asked.class::isInstance);
         step(
                 isSomeKnown
-                        ? "Fewer replicas would do for the other metrics, but perhaps not for the missing one: no change."
-                        : "There is nothing to decide from: no change.");
+                        ? "The other metrics recommend scaling down, which is unsafe while a metric is unavailable: no change."
+                        : "No metric is available: no change.");
         if (decision.answers().isEmpty()) {
             line(unknown.problem().message());
         }
@@ -78,11 +78,11 @@ final class Explanation {
     private void metric(Answer answer) {
         switch (answer) {
             case Answer.Failed failed -> {
-                step(name(failed.spec()) + " says nothing.");
+                step(name(failed.spec()) + " is unavailable.");
                 line(String.valueOf(failed.why()));
             }
             case Answer.Asked asked -> {
-                step(asked.name() + " asks for " + replicas(asked.proposal().replicas()) + ".");
+                step(asked.name() + " recommends " + replicas(asked.proposal().replicas()) + ".");
                 calculation(asked);
                 pods(asked);
             }
@@ -105,14 +105,14 @@ final class Explanation {
     private void calculation(Answer.Asked asked) {
         Proposal proposal = asked.proposal();
         String metric = resource(asked.spec());
-        line("%s measured, %s wanted: the ratio is %s."
+        line("Current %s, target %s: the ratio is %s."
                 .formatted(
                         measured(metric, proposal),
                         wanted(metric, Load.target(asked.spec())),
                         ratio(proposal.ratio())));
         Double careful = proposal.careful();
         if (careful != null) {
-            line("With the pods that do not count taken into account, it is " + ratio(careful) + ".");
+            line("Adjusted for unready pods and missing metrics, the ratio is " + ratio(careful) + ".");
         }
         double last = careful == null ? proposal.ratio() : careful;
         line(
@@ -124,13 +124,13 @@ final class Explanation {
                                         proposal.multiplier(),
                                         ratio(last * proposal.multiplier()),
                                         proposal.replicas());
-                    case SHARED -> "As many as share it, rounded up: " + proposal.replicas() + ".";
+                    case SHARED -> "The total divided by the target per pod, rounded up: " + proposal.replicas() + ".";
                     case TOLERANCE ->
-                        "That is between %s and %s: no change."
+                        "That is within the tolerance of %s to %s: no change."
                                 .formatted(ratio(1 - tolerances.down()), ratio(1 + tolerances.up()));
-                    case TURNED -> "The pods that did not count could turn the change around: no change.";
-                    case MISSING -> "The safe mode removes nothing while pods have no metrics: no change.";
-                    case UNSETTLED -> "No pod has been ready for a minute: no change in the safe mode.";
+                    case TURNED -> "Unready pods or missing metrics could reverse the scaling direction: no change.";
+                    case MISSING -> "Safe mode does not scale down while pods have no metrics: no change.";
+                    case UNSETTLED -> "Safe mode waits until a pod has been ready for a minute: no change.";
                 });
     }
 
@@ -141,7 +141,7 @@ final class Explanation {
     private static String measured(String metric, Proposal proposal) {
         return proposal.utilization() == null
                 ? Amounts.text(metric, proposal.milli())
-                : proposal.utilization() + " % of the requests";
+                : proposal.utilization() + " % of requests";
     }
 
     private static String wanted(String metric, MetricTarget target) {
@@ -183,7 +183,7 @@ final class Explanation {
             case "memory" -> RequestAdvice.memory(used, 1);
             default -> Optional.empty();
         };
-        advice.ifPresent(each -> line("By what the pods use now, each should request about " + each.target() + "."));
+        advice.ifPresent(each -> line("Based on current usage, each pod should request about " + each.target() + "."));
     }
 
     private static String why(Standing standing, Map<String, Long> taken, String pod, String metric) {
@@ -202,7 +202,7 @@ final class Explanation {
         step(
                 limited.applied()
                         ? "%s: %d becomes %d.".formatted(what, limited.before(), limited.replicas())
-                        : "%s: %d is fine.".formatted(what, limited.replicas()));
+                        : "%s: %d is unchanged.".formatted(what, limited.replicas()));
         line(capital(limited.because()) + ".");
     }
 

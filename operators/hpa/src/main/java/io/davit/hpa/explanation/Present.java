@@ -74,7 +74,7 @@ public final class Present {
                         new Explanation(decision, tolerances).text(),
                         Recording.isWanted(autoscaler)
                                 ? ""
-                                : "%nOf the past, only what the status tells is known. With the annotation %s=true it is kept.%n"
+                                : "%nOnly the history in the status is available. Set the annotation %s=true to record the full history.%n"
                                         .formatted(Recording.RECORD));
     }
 

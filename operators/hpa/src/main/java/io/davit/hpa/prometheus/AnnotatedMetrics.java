@@ -58,16 +58,16 @@ record AnnotatedMetrics(
             String pod = each.labels().get("pod");
             if (pod == null) {
                 throw new MissingException(
-                        "the query gives a series without the label pod: " + each.labels() + "; end it with by (pod)");
+                        "the query returned a series without a pod label: " + each.labels() + "; end it with by (pod)");
             }
             boolean here = namespace.equals(each.labels().getOrDefault("namespace", namespace));
             if (here && names.contains(pod) && samples.put(pod, each.sample()) != null) {
                 throw new MissingException(
-                        "the query gives several series for pod " + pod + "; sum them up with sum(…) by (pod)");
+                        "the query returned multiple series for pod " + pod + "; aggregate them with sum(…) by (pod)");
             }
         }
         if (samples.isEmpty()) {
-            throw new MissingException("the query gives no value for any of " + names.size() + " pods");
+            throw new MissingException("the query returned no value for any of " + names.size() + " pods");
         }
         return samples;
     }
@@ -82,7 +82,7 @@ record AnnotatedMetrics(
         List<PrometheusSeries> series = ask(namespace, query, metric);
         if (series.size() > 1) {
             throw new MissingException(
-                    "the query gives " + series.size() + " series, not one; sum them up with sum(…)");
+                    "the query returned " + series.size() + " series instead of one; aggregate them with sum(…)");
         }
         return series.getFirst().sample();
     }
@@ -101,7 +101,7 @@ record AnnotatedMetrics(
     private List<PrometheusSeries> ask(String namespace, String query, MetricIdentifier metric)
             throws MissingException {
         if (prometheus == null) {
-            throw new MissingException("there is no Prometheus to ask: set davit.hpa.prometheus.url");
+            throw new MissingException("no Prometheus is configured: set davit.hpa.prometheus.url");
         }
         List<PrometheusSeries> all;
         try {
@@ -124,7 +124,7 @@ record AnnotatedMetrics(
             return "no metrics returned from Prometheus";
         }
         return all.stream().anyMatch(PrometheusSeries::isNumber)
-                ? "the query gives no series with the labels that the metric's selector wants"
-                : "Prometheus returned no number, but " + all.getFirst().value();
+                ? "the query returned no series that matches the metric's selector"
+                : "Prometheus returned a non-finite value: " + all.getFirst().value();
     }
 }

@@ -38,7 +38,7 @@ final class Http {
         try {
             return answer.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
-            throw new MissingException("no answer in " + timeout.toMillis() + " ms");
+            throw new MissingException("timed out after " + timeout.toMillis() + " ms");
         } catch (ExecutionException e) {
             throw new MissingException(reason(e.getCause() == null ? e : e.getCause(), timeout));
         } catch (InterruptedException e) {
@@ -51,7 +51,7 @@ final class Http {
 
     private static String reason(Throwable failure, Duration timeout) {
         return switch (failure) {
-            case HttpTimeoutException _ -> "no answer in " + timeout.toMillis() + " ms";
+            case HttpTimeoutException _ -> "timed out after " + timeout.toMillis() + " ms";
             case ConnectException _ -> "connection refused";
             default -> failure.getMessage() == null ? failure.toString() : failure.getMessage();
         };

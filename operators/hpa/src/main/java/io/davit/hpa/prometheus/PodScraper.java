@@ -65,7 +65,7 @@ final class PodScraper {
         }
         Instant deadline = Instant.now().plus(timeout);
         Map<String, Sample> samples = new HashMap<>();
-        String problem = "no pod runs with an address of its own";
+        String problem = "no running pod has its own IP address";
         for (Map.Entry<Pod, CompletableFuture<HttpResponse<String>>> page : pages.entrySet()) {
             String name = page.getKey().getMetadata().getName();
             try {
@@ -74,7 +74,7 @@ final class PodScraper {
                 String key = reader + " " + page.getKey().getMetadata().getUid() + " " + metric;
                 Optional<Sample> sample = sample(key, text, metric);
                 sample.ifPresent(found -> samples.put(name, found));
-                problem = "the first readings of a counter have no speed yet";
+                problem = "a counter needs two scrapes before its rate is known";
             } catch (MissingException e) {
                 problem = "pod " + name + " at " + place + ": " + e.getMessage();
             }
@@ -106,7 +106,7 @@ final class PodScraper {
                     .formatted(address.contains(":") ? "[" + address + "]" : address, parts.group(1), path));
         } catch (IllegalArgumentException e) {
             throw new MissingException(
-                    "the annotation " + DirectMetrics.SCRAPE + " has no path that can be asked for: " + e.getMessage());
+                    "the annotation " + DirectMetrics.SCRAPE + " has an invalid path: " + e.getMessage());
         }
     }
 
@@ -126,8 +126,8 @@ final class PodScraper {
         if (chosen.isEmpty()) {
             throw new MissingException(
                     found.values().isEmpty()
-                            ? "there is no metric " + metric.getName()
-                            : "no number of " + metric.getName() + " has the labels that the selector wants");
+                            ? "metric " + metric.getName() + " not found"
+                            : "no numeric sample of " + metric.getName() + " matches the selector");
         }
         double sum = chosen.stream().mapToDouble(PrometheusText.Value::number).sum();
         Instant now = clock.get();

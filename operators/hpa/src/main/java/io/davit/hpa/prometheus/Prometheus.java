@@ -88,7 +88,7 @@ public record Prometheus(
         try {
             return Files.readString(file).strip();
         } catch (IOException e) {
-            throw new MissingException("the token for Prometheus cannot be read: " + e.getMessage());
+            throw new MissingException("cannot read the Prometheus token: " + e.getMessage());
         }
     }
 
@@ -97,14 +97,14 @@ public record Prometheus(
         try {
             answer = JSON.readTree(response.body());
         } catch (JsonProcessingException e) {
-            throw new MissingException("no answer of a Prometheus, but HTTP status " + response.statusCode());
+            throw new MissingException("not a Prometheus API response: HTTP status " + response.statusCode());
         }
         if (!"success".equals(answer.path("status").asText())) {
             throw new MissingException(
                     answer.has("error")
                             ? answer.path("errorType").asText() + ": "
                                     + answer.path("error").asText()
-                            : "no answer of a Prometheus, but HTTP status " + response.statusCode());
+                            : "not a Prometheus API response: HTTP status " + response.statusCode());
         }
         JsonNode result = answer.path("data").path("result");
         String type = answer.path("data").path("resultType").asText();
@@ -114,7 +114,7 @@ public record Prometheus(
                         .map(each -> series(each.path("metric"), each.path("value")))
                         .toList();
             case "scalar" -> List.of(series(JSON.createObjectNode(), result));
-            default -> throw new MissingException("the query gives a " + type + ", not one value for each series");
+            default -> throw new MissingException("the query returned a " + type + " instead of one value per series");
         };
     }
 

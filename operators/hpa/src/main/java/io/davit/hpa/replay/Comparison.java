@@ -24,16 +24,16 @@ public record Comparison(Curve present, @Nullable Curve changed) {
         if (changed == null) {
             return String.format(
                     Locale.ROOT,
-                    "It would take back %s, peak at %d replicas, use %.1f replica-hours, and be short of capacity for %s.",
-                    times(present.flaps(), "change"),
+                    "The autoscaler would reverse %s, peak at %d replicas, use %.1f replica-hours, and be short of capacity for %s.",
+                    times(present.flaps(), "scaling action"),
                     present.peak(),
                     present.replicaHours(),
                     time(present.shortOfCapacity()));
         }
         return String.format(
                 Locale.ROOT,
-                "The change would take back %s instead of %d, peak at %d replicas instead of %d, use %.1f replica-hours instead of %.1f (%+.0f %%), and be short of capacity for %s instead of %s.",
-                times(changed.flaps(), "change"),
+                "With the change, the autoscaler would reverse %s instead of %d, peak at %d replicas instead of %d, use %.1f replica-hours instead of %.1f (%+.0f %%), and be short of capacity for %s instead of %s.",
+                times(changed.flaps(), "scaling action"),
                 present.flaps(),
                 changed.peak(),
                 present.peak(),
@@ -75,7 +75,7 @@ public record Comparison(Curve present, @Nullable Curve changed) {
                 .append("\n        0")
                 .append(" ".repeat(WIDTH - 1 - end.length()))
                 .append(end)
-                .append("\n        . the replicas that the load needs   - with the present spec")
+                .append("\n        . replicas needed for the load   - with the current spec")
                 .append(changed == null ? "" : "   + with the change   = with both")
                 .append('\n')
                 .toString();
@@ -127,8 +127,8 @@ public record Comparison(Curve present, @Nullable Curve changed) {
         }
         lines.add("<text x=\"50\" y=\"380\">0</text><text x=\"980\" y=\"380\" text-anchor=\"end\">%s</text>"
                 .formatted(time(present.length())));
-        lines.add("<text x=\"50\" y=\"405\" fill=\"#666\">replicas that the load needs</text>");
-        lines.add("<text x=\"300\" y=\"405\" fill=\"#1f77b4\">with the present spec</text>");
+        lines.add("<text x=\"50\" y=\"405\" fill=\"#666\">replicas needed for the load</text>");
+        lines.add("<text x=\"300\" y=\"405\" fill=\"#1f77b4\">with the current spec</text>");
         if (changed != null) {
             lines.add("<text x=\"500\" y=\"405\" fill=\"#d62728\">with the change</text>");
         }

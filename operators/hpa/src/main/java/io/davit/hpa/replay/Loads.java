@@ -89,7 +89,7 @@ final class Loads {
                 continue;
             }
             if (cells.length != metrics.size() + 1) {
-                throw new ReplayException("line %d of the load has %d columns: a time and one for each of %s are needed"
+                throw new ReplayException("line %d of the load has %d columns: expected a time and one column for each of %s"
                         .formatted(number, cells.length, metrics));
             }
             for (int column = 1; column < cells.length; column++) {
@@ -114,7 +114,7 @@ final class Loads {
             return new Point(at, Sample.milli(new Quantity(value)));
         } catch (DateTimeException | IllegalArgumentException e) {
             throw new ReplayException(
-                    "line %d of the load has \"%s,%s\": a time such as 60 or 2026-01-31T12:00:00Z and a quantity such as 1500m are needed"
+                    "line %d of the load has \"%s,%s\": expected a time such as 60 or 2026-01-31T12:00:00Z and a quantity such as 1500m"
                             .formatted(line, time, value));
         }
     }

@@ -75,7 +75,7 @@ public final class Replay {
         });
         if (loads.isEmpty()) {
             throw new ReplayException(
-                    "%s has recorded no load: give one with --load steps, spike, daily or FILE.csv, or have it recorded from now on with the annotation %s=true"
+                    "%s has no recorded load: specify one with --load steps, spike, daily or FILE.csv, or start recording with the annotation %s=true"
                             .formatted(Key.of(autoscaler), Recording.RECORD));
         }
         return loads;
@@ -89,7 +89,7 @@ public final class Replay {
         try {
             return Loads.table(Files.readAllLines(Path.of(load)), autoscaler.getSpec(), requests);
         } catch (IOException e) {
-            throw new ReplayException("there is no load \"" + load + "\": take steps, spike, daily or a CSV file");
+            throw new ReplayException("unknown load \"" + load + "\": use steps, spike, daily or a CSV file");
         }
     }
 }

@@ -30,7 +30,7 @@ public record SpecChange(List<String> path, JsonNode value) {
         Matcher parts = TEXT.matcher(text);
         if (!parts.matches()) {
             throw new ReplayException("\"" + text
-                    + "\" is no change of a spec: write it as behavior.scaleDown.stabilizationWindowSeconds=60");
+                    + "\" is not a valid spec change: use a form such as behavior.scaleDown.stabilizationWindowSeconds=60");
         }
         List<String> path = List.of(parts.group("path").replace("]", "").split("[.\\[]"));
         return new SpecChange(path, value(parts.group("value")));
@@ -62,7 +62,7 @@ public record SpecChange(List<String> path, JsonNode value) {
         } else if (at instanceof ArrayNode list && list.has(index(last))) {
             list.set(index(last), value);
         } else {
-            throw new ReplayException("the spec has no " + String.join(".", path));
+            throw new ReplayException("the spec has no field " + String.join(".", path));
         }
     }
 

@@ -33,22 +33,22 @@ class ExplanationTest {
 
         assertThat(text).isEqualTo("""
 
-                1. cpu resource utilization (percentage of request) asks for 8 replicas.
-                   200 % of the requests measured, 80 % wanted: the ratio is 2.50.
-                   With the pods that do not count taken into account, it is 1.50.
+                1. cpu resource utilization (percentage of request) recommends 8 replicas.
+                   Current 200 % of requests, target 80 %: the ratio is 2.50.
+                   Adjusted for unready pods and missing metrics, the ratio is 1.50.
                    1.50 x 5 = 7.50, rounded up: 8.
                    POD     USES   REQUESTS
                    pod-0   2      1          counts
                    pod-1   2      1          counts
                    pod-2   2      1          counts
                    pod-3   ?      1          has no metric: counts as 0
-                   pod-4   900m   1          started a short time ago and is not ready: counts as 0
-                   By what the pods use now, each should request about 2300m.
+                   pod-4   900m   1          started recently and is not ready: counts as 0
+                   Based on current usage, each pod should request about 2300m.
 
-                2. pods metric hits asks for 4 replicas.
-                   1725m measured, 2 wanted: the ratio is 0.86.
-                   With the pods that do not count taken into account, it is 0.89.
-                   The pods that did not count could turn the change around: no change.
+                2. pods metric hits recommends 4 replicas.
+                   Current 1725m, target 2: the ratio is 0.86.
+                   Adjusted for unready pods and missing metrics, the ratio is 0.89.
+                   Unready pods or missing metrics could reverse the scaling direction: no change.
                    POD     USES
                    pod-0   2      counts
                    pod-1   2      counts
@@ -56,15 +56,15 @@ class ExplanationTest {
                    pod-3   ?      has no metric: counts as 2
                    pod-4   900m   counts
 
-                3. The most counts: 8 replicas, for cpu resource utilization (percentage of request).
+                3. The highest recommendation wins: 8 replicas, from cpu resource utilization (percentage of request).
 
-                4. Stabilization: 8 is fine.
-                   Nothing more was asked for in the last 300 s.
+                4. Stabilization: 8 is unchanged.
+                   No higher recommendation in the last 300 s.
 
                 5. Limits: 8 becomes 5.
                    The spec's maxReplicas is 5.
 
-                So it goes from 4 to 5 replicas.
+                Result: scale from 4 to 5 replicas.
                 """);
     }
 
@@ -77,12 +77,12 @@ class ExplanationTest {
 
         assertThat(text).isEqualTo("""
 
-                1. The Resource metric says nothing.
+                1. The Resource metric is unavailable.
                    failed to get cpu utilization: unable to get metrics for resource cpu: no metrics returned from resource metrics API
 
-                2. There is nothing to decide from: no change.
+                2. No metric is available: no change.
 
-                So it stays at 2 replicas.
+                Result: stay at 2 replicas.
                 """);
     }
 }

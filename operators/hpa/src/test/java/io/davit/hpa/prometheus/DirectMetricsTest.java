@@ -101,7 +101,7 @@ class DirectMetricsTest {
                 .isEqualTo(2500);
         assertThatThrownBy(() -> value(metrics, new MetricIdentifier("jobs", null)))
                 .hasMessage("unable to fetch metrics from pods: pod web-0 at "
-                        + server.getAddress().getPort() + "/actuator/prometheus: there is no metric jobs");
+                        + server.getAddress().getPort() + "/actuator/prometheus: metric jobs not found");
     }
 
     @Test
@@ -113,7 +113,7 @@ class DirectMetricsTest {
                 """;
         Metrics metrics = scraped("");
         page = format.formatted(1000);
-        assertThatThrownBy(() -> value(metrics, requests)).hasMessageContaining("no speed yet");
+        assertThatThrownBy(() -> value(metrics, requests)).hasMessageContaining("needs two scrapes");
 
         page = format.formatted(1150);
         now = now.plusSeconds(15);
@@ -132,7 +132,7 @@ class DirectMetricsTest {
         assertThatThrownBy(() -> value(scraped(" metrics"), jobs))
                 .hasMessageContaining("must be a port and a path, such as 8080/actuator/prometheus, not ");
         timeout = Duration.ofMillis(500);
-        assertThatThrownBy(() -> value(scraped("/silent"), jobs)).hasMessageContaining("no answer in");
+        assertThatThrownBy(() -> value(scraped("/silent"), jobs)).hasMessageContaining("timed out after");
     }
 
     @Test
@@ -142,15 +142,15 @@ class DirectMetricsTest {
         page = "<html>";
         status = 502;
         assertThatThrownBy(() -> jobs(url()))
-                .hasMessage("unable to fetch metrics from Prometheus: no answer of a Prometheus, but HTTP status 502");
+                .hasMessage("unable to fetch metrics from Prometheus: not a Prometheus API response: HTTP status 502");
         assertThatThrownBy(() -> Scaled.with(
                                 new DirectMetrics(null, timeout, () -> now),
                                 Map.of(DirectMetrics.QUERY + "jobs", "jobs"))
                         .external("default", new MetricIdentifier("jobs", null)))
-                .hasMessage("there is no Prometheus to ask: set davit.hpa.prometheus.url");
+                .hasMessage("no Prometheus is configured: set davit.hpa.prometheus.url");
         timeout = Duration.ofMillis(500);
         assertThatThrownBy(() -> jobs(url() + "/silent"))
-                .hasMessage("unable to fetch metrics from Prometheus: no answer in 500 ms");
+                .hasMessage("unable to fetch metrics from Prometheus: timed out after 500 ms");
     }
 
     private void jobs(String url) throws MissingException {

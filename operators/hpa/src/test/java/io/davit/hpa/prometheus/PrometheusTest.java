@@ -161,11 +161,11 @@ class PrometheusTest {
                 .hasMessageContaining("parse error");
         assertThatThrownBy(() -> ofPods("sum(requests)")).hasMessageContaining("end it with by (pod)");
         assertThatThrownBy(() -> ofPods("requests or label_replace(requests, \"a\", \"b\", \"\", \"\")"))
-                .hasMessageContaining("several series for pod web-");
-        assertThatThrownBy(() -> ofObject("requests")).hasMessageContaining("gives 4 series, not one");
-        assertThatThrownBy(() -> external("requests[1m]")).hasMessageContaining("gives a matrix, not one value");
+                .hasMessageContaining("multiple series for pod web-");
+        assertThatThrownBy(() -> ofObject("requests")).hasMessageContaining("returned 4 series instead of one");
+        assertThatThrownBy(() -> external("requests[1m]")).hasMessageContaining("returned a matrix instead of one value");
         assertThatThrownBy(() -> external("nothing")).hasMessage("no metrics returned from Prometheus");
-        assertThatThrownBy(() -> external("broken")).hasMessage("Prometheus returned no number, but NaN");
+        assertThatThrownBy(() -> external("broken")).hasMessage("Prometheus returned a non-finite value: NaN");
     }
 
     @Test

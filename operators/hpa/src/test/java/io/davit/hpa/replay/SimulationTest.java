@@ -55,7 +55,7 @@ class SimulationTest {
         assertThat(hasty.replicaHours()).isLessThan(comparison.present().replicaHours());
         assertThat(comparison.sentence())
                 .matches(
-                        "The change would take back \\d+ changes instead of 0, peak at .* replica-hours instead of .*");
+                        "With the change, the autoscaler would reverse \\d+ scaling actions instead of 0, peak at .* replica-hours instead of .*");
         assertThat(comparison.text().lines()).hasSizeBetween(15, 20).allMatch(line -> line.length() <= 105);
         assertThat(comparison.text()).contains("+ with the change");
         assertThat(comparison.svg()).startsWith("<svg").endsWith("</svg>\n").contains("with the change");
@@ -103,8 +103,8 @@ class SimulationTest {
                 .isEqualTo(60);
         assertThat(spec.at("/metrics/0/resource/target/averageUtilization").asInt())
                 .isEqualTo(50);
-        assertThatThrownBy(() -> SpecChange.parse("maxReplicas")).hasMessageContaining("is no change of a spec");
+        assertThatThrownBy(() -> SpecChange.parse("maxReplicas")).hasMessageContaining("is not a valid spec change");
         assertThatThrownBy(() -> SpecChange.parse("metrics[7].type=Pods").apply(spec))
-                .hasMessage("the spec has no metrics.7.type");
+                .hasMessage("the spec has no field metrics.7.type");
     }
 }

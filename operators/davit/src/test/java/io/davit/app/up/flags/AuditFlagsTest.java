@@ -37,9 +37,9 @@ class AuditFlagsTest {
     void tellsWhatIsMissing() throws IOException {
         String policy = file("policy.yaml", "kind: Policy");
 
-        assertThatThrownBy(() -> read("--audit-log-path=x"))
-                .hasMessage("audit logging requires --audit-policy-file");
-        assertThatThrownBy(() -> read("--audit-policy-file=" + policy)).hasMessageContaining("requires --audit-log-path");
+        assertThatThrownBy(() -> read("--audit-log-path=x")).hasMessage("audit logging requires --audit-policy-file");
+        assertThatThrownBy(() -> read("--audit-policy-file=" + policy))
+                .hasMessageContaining("requires --audit-log-path");
         assertThatThrownBy(() -> read("--audit-policy-file=" + policy, "--audit-log-path=x"))
                 .hasMessageStartingWith("the audit policy " + policy + ": apiVersion: Unsupported value");
         assertThatThrownBy(() -> read("--audit-policy-file=missing", "--audit-log-path=x"))

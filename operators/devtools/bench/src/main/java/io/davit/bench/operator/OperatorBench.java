@@ -41,8 +41,8 @@ public final class OperatorBench {
         progress.println("  " + name(Contestant.ANNOTATED));
         Result annotated = new Round(config, name(Contestant.ANNOTATED), resources).run(Contestant.ANNOTATED);
         return String.format(Locale.ROOT, "%-38s %10s %18s %7s%n", "", "annotated", "java-operator-sdk", "ratio")
-                + line(resources + " resources made ready, per s", annotated.perSecond(), plain.perSecond())
-                + line("a change reaches the dependent, ms", annotated.reaction(), plain.reaction())
+                + line(resources + " resources reconciled, per s", annotated.perSecond(), plain.perSecond())
+                + line("change propagation to the dependent, ms", annotated.reaction(), plain.reaction())
                 + (resources < ENOUGH_TO_WEIGH
                         ? ""
                         : line(

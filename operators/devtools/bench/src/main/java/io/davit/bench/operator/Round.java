@@ -82,7 +82,7 @@ final class Round {
                 long began = System.nanoTime();
                 client.resource(changed).update();
                 if (!seen.await(PATIENCE, TimeUnit.MINUTES)) {
-                    throw new IllegalStateException("a change was not followed");
+                    throw new IllegalStateException("a change was not reconciled");
                 }
                 millis[i] = (System.nanoTime() - began) / 1e6;
             }

@@ -45,12 +45,12 @@ public final class AutoscalingBench {
                     seconds = (System.nanoTime() - began) / 1e9;
                     progress.printf(Locale.ROOT, "  %,d autoscalers in %.1f s%n", autoscalers, seconds);
                 }
-                return line("decided within their period of 15 s, s", seconds)
+                return line("time to decide all (period: 15 s), s", seconds)
                         + line(
-                                "lists of metrics in a period",
+                                "metrics list requests per period",
                                 (api.requests("list metrics") - lists) / (double) PERIODS)
-                        + line("lists of pods, ever", api.requests("list pods"))
-                        + line("memory of each, with its 3 pods, KB", (used() - before) / 1024.0 / autoscalers);
+                        + line("pod list requests in total", api.requests("list pods"))
+                        + line("memory per autoscaler with 3 pods, KB", (used() - before) / 1024.0 / autoscalers);
             }
         }
     }

@@ -38,27 +38,27 @@ public final class ControllersBench {
                 bystander.latency();
                 Thread.sleep(ALONE);
                 Latency alone = bystander.latency();
-                progress.println("  an owner of " + dependents);
+                progress.println("  deleting an owner with " + dependents + " dependents");
                 double collected = owned.deleteOwner();
                 Latency whileCollecting = bystander.latency();
-                progress.println("  a namespace of " + objects);
+                progress.println("  deleting a namespace with " + objects + " objects");
                 double emptied = crowd.deleteNamespace();
                 Latency whileEmptying = bystander.latency();
                 return String.format(Locale.ROOT, "%-45s %8s %8s %7s%n", "", "davit", "limits*", "ratio")
                         + line(
-                                dependents + " dependents go with their owner, s",
+                                dependents + " dependents garbage collected, s",
                                 collected,
                                 Limits.secondsFor(dependents))
                         + line(
-                                "a namespace with " + objects + " objects goes, s",
+                                "namespace with " + objects + " objects deleted, s",
                                 emptied,
                                 Limits.secondsForNamespace(objects / Crowd.KINDS))
                         + String.format(
-                                Locale.ROOT, "%n%-45s %8s %8s%n", "GET and PUT of another client, ms", "median", "99 %")
+                                Locale.ROOT, "%n%-45s %8s %8s%n", "GET and PUT by another client, ms", "median", "99 %")
                         + line("alone", alone)
-                        + line("while dependents go", whileCollecting)
-                        + line("while a namespace goes", whileEmptying)
-                        + "* the least that kube-controller-manager takes by its own rate limits and pauses\n";
+                        + line("during garbage collection", whileCollecting)
+                        + line("during namespace deletion", whileEmptying)
+                        + "* lower bound for kube-controller-manager, from its rate limits and delays\n";
             }
         }
     }

@@ -8,10 +8,10 @@ import java.util.Map;
 
 /** The pod workloads, from easy to hard to schedule. */
 enum Pods {
-    PLAIN("that ask for cpu and memory"),
-    REPLICAS("of a ReplicaSet, kept apart"),
-    SPREAD("spread over zones"),
-    APART("that want no other of theirs on a node");
+    PLAIN("with cpu and memory requests"),
+    REPLICAS("of a ReplicaSet, default spreading"),
+    SPREAD("spread across zones"),
+    APART("with required anti-affinity");
 
     /** The number of pods per application. */
     private static final int TOGETHER = 50;

@@ -29,7 +29,7 @@ public final class SchedulingBench {
         List<String> header = new ArrayList<>();
         SIZES.forEach(nodes -> header.add(String.format(Locale.ROOT, "%,d nodes", nodes)));
         header.add("last to first");
-        StringBuilder table = new StringBuilder(line("pods given a node, per s", header));
+        StringBuilder table = new StringBuilder(line("pods scheduled, per s", header));
         double[][] figures = new double[Pods.values().length][SIZES.size()];
         for (int size = 0; size < SIZES.size(); size++) {
             int nodes = SIZES.get(size);

@@ -60,7 +60,7 @@ public final class WorkloadsBench {
     }
 
     private String run(PrintStream progress) throws InterruptedException {
-        progress.println("  %d nodes register".formatted(scale.nodes()));
+        progress.println("  registering %d nodes".formatted(scale.nodes()));
         awaitNodes();
         Pods pods = Pods.in(NAMESPACE, client.getConfiguration());
         int few = Math.min(WARM_UP, scale.pods());
@@ -68,7 +68,7 @@ public final class WorkloadsBench {
         long empty = weighs() ? server.liveHeap() : 0;
         progress.println("  %d pods".formatted(scale.pods()));
         double ready = pods.ready("pod", scale.pods());
-        line("pods created and ready, per s, the first ones", ready, "while the JVM compiles");
+        line("pods created and ready, per s, cold", ready, "during JIT warm-up");
         double one = median();
         line("a Deployment of 1 replica is available, s", one, "");
         progress.println("  a Deployment of %d".formatted(scale.replicas()));
@@ -80,12 +80,12 @@ public final class WorkloadsBench {
         progress.println("  idle");
         int all = scale.pods() + scale.replicas();
         Thread.sleep(scale.idle().dividedBy(2)); // lets pending work finish
-        line("processor time while idle with %,d pods, %%".formatted(all), 100 * idle(), "");
+        line("CPU time while idle with %,d pods, %%".formatted(all), 100 * idle(), "");
         if (weighs()) {
             line(
                     "live heap per pod, KB",
                     (server.liveHeap() - empty) / 1024.0 / all,
-                    "with its Events and recent past");
+                    "including Events and recent history");
         }
         progress.println("  %d more pods".formatted((2 * ROUNDS + 1) * scale.pods()));
         pods.ready("more", ROUNDS * scale.pods());
@@ -93,8 +93,8 @@ public final class WorkloadsBench {
         double later = pods.ready("later", ROUNDS * scale.pods());
         double cost = server.cpu().minus(before).toNanos() / 1e6 / (ROUNDS * scale.pods());
         double bare = pods.onlyCreated("bare", scale.pods());
-        line("pods created and ready, per s, later", later, "%.2f× of those only created".formatted(later / bare));
-        line("the server's processor time for each, ms", cost, "");
+        line("pods created and ready, per s, warm", later, "%.2f× the create-only rate".formatted(later / bare));
+        line("server CPU time per pod, ms", cost, "");
         return table.toString();
     }
 
