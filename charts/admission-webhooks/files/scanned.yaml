@@ -1,4 +1,4 @@
-# The resources that the scan lists for each bundled policy.
+# The resources that the scan lists for each built-in policy.
 cluster-admin-bindings: [clusterrolebindings.rbac.authorization.k8s.io, rolebindings.rbac.authorization.k8s.io]
 escalating-rights: [clusterroles.rbac.authorization.k8s.io, roles.rbac.authorization.k8s.io]
 external-addresses: [services]

@@ -1,7 +1,7 @@
 policies:
   # The default action on a policy violation: Audit, Warn or Deny. A policy's own action or binding takes precedence.
   action: Warn
-  # Bundled policies: true, false, or an action that overrides the default.
+  # Built-in policies: true, false, or an action that overrides the default.
   ready:
     cluster-admin-bindings: true
     escalating-rights: true
@@ -22,7 +22,7 @@ policies:
     resource-requests: true
     several-replicas: true
     wildcard-rights: true
-  # Parameters of the bundled policies: registries, labels (both comma-separated) and podSecurityVersion.
+  # Parameters of the built-in policies: registries, labels (both comma-separated) and podSecurityVersion.
   parameters: {}
   # Your own policies, bindings, parameters and exceptions, under any key: --set-file policies.files.team=team.yaml
   files: {}

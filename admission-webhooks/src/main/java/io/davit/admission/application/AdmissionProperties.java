@@ -12,9 +12,9 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * Configuration properties of the admission webhook service.
  *
- * @param ready Ready-made policies by name. Each value is true, false, or an action.
+ * @param ready Built-in policies by name. Each value is true, false, or an action.
  * @param action Validation action for policies that have no action or binding of their own.
- * @param parameters Parameters of ready-made policies.
+ * @param parameters Parameters of built-in policies.
  * @param directory Directory with additional policies, bindings, parameters and exceptions.
  * @param failurePolicy How the API server treats a request if the webhook is unavailable.
  * @param scan Background scan of existing objects.

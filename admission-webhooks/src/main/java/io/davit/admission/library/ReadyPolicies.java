@@ -24,7 +24,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The library of ready-made policies. */
+/** The library of built-in policies. */
 public final class ReadyPolicies {
 
     /** The default set, suitable for nearly every cluster. */
@@ -108,7 +108,7 @@ public final class ReadyPolicies {
         for (String parameter : parameters) {
             if (!known.contains(parameter)) {
                 throw new UnreadableManifestException(
-                        parameter, "is not a parameter of a bundled policy; valid parameters: " + String.join(", ", known));
+                        parameter, "is not a parameter of a built-in policy; valid parameters: " + String.join(", ", known));
             }
         }
     }

@@ -1,4 +1,4 @@
-/** Ready-made policies, each with passing and failing examples. */
+/** Built-in policies, each with passing and failing examples. */
 @NullMarked
 package io.davit.admission.library;
 

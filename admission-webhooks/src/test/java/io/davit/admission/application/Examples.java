@@ -138,7 +138,7 @@ final class Examples {
                 """.formatted(name, policy, namespace, names, until);
     }
 
-    /** Ready-made policies with one action, and further manifests. */
+    /** Built-in policies with one action, and further manifests. */
     static List<Manifest> policies(
             Collection<String> ready, Action action, Map<String, String> parameters, String more) {
         List<Manifest> all = new ArrayList<>(ReadyPolicies.chosen(

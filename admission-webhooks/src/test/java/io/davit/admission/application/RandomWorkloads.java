@@ -8,7 +8,7 @@ import java.util.Random;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Pods and what describes pods: one that passes every ready-made policy, with up to three random changes. */
+/** Pods and what describes pods: one that passes every built-in policy, with up to three random changes. */
 final class RandomWorkloads {
 
     private static final ObjectNode GOOD = (ObjectNode) Cluster.object("""

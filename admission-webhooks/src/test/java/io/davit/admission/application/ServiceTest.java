@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** What the service does beyond the ready-made policies, asked by an API server. */
+/** What the service does beyond the built-in policies, asked by an API server. */
 @TestInstance(Lifecycle.PER_CLASS)
 @Tag("e2e")
 class ServiceTest {

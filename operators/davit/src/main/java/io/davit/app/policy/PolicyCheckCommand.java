@@ -86,7 +86,7 @@ final class PolicyCheckCommand implements Callable<Integer> {
         }
     }
 
-    /** Returns the policies to evaluate. A bundled policy that is among the manifests keeps its own binding. */
+    /** Returns the policies to evaluate. A built-in policy that is among the manifests keeps its own binding. */
     private List<Manifest> judging(List<Manifest> checked) {
         for (String policy : named.policies) {
             Optional<String> missing = choice.missingParameter(policy);

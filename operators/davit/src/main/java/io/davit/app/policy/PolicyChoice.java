@@ -29,7 +29,7 @@ public final class PolicyChoice {
             names = "--param",
             paramLabel = "NAME=VALUE",
             description =
-                    "A parameter for bundled policies: registries=registry.example.com,ghcr.io/acme, labels=owner,team or podSecurityVersion=v1.30.")
+                    "A parameter for built-in policies: registries=registry.example.com,ghcr.io/acme, labels=owner,team or podSecurityVersion=v1.30.")
     private Map<String, String> parameters = Map.of();
 
     /** The {@code --policy} option, for commands whose positional arguments are not policies. */
@@ -40,12 +40,12 @@ public final class PolicyChoice {
                 paramLabel = "POLICY",
                 split = ",",
                 description =
-                        "A bundled policy, a file or directory of policies and exceptions, or none (default: those marked in davit policy list).")
+                        "A built-in policy, a file or directory of policies and exceptions, or none (default: those marked in davit policy list).")
         List<String> policies = ReadyPolicies.USUAL;
     }
 
     /**
-     * Loads the manifests of bundled policies, files and directories.
+     * Loads the manifests of built-in policies, files and directories.
      *
      * @param action the validation action for policies without a binding
      */
@@ -76,7 +76,7 @@ public final class PolicyChoice {
         return found;
     }
 
-    /** Returns the name of a required parameter of a bundled policy that has no value. */
+    /** Returns the name of a required parameter of a built-in policy that has no value. */
     Optional<String> missingParameter(String policy) {
         return ReadyPolicies.names().contains(policy)
                 ? ReadyPolicies.parameter(policy).filter(name -> !parameters.containsKey(name))

@@ -31,7 +31,7 @@ final class PolicyExportCommand implements Runnable {
             arity = "0..*",
             paramLabel = "POLICY",
             description =
-                    "Bundled policies, or files or directories of policies and exceptions (default: those marked in davit policy list).")
+                    "Built-in policies, or files or directories of policies and exceptions (default: those marked in davit policy list).")
     private List<String> names = ReadyPolicies.USUAL;
 
     @Option(

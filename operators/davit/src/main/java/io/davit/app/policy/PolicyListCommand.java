@@ -9,10 +9,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** {@code davit policy list}: lists the bundled policies. */
+/** {@code davit policy list}: lists the built-in policies. */
 @Command(
         name = "list",
-        description = "Lists the bundled policies. Those marked with * are the default for davit policy check.",
+        description = "Lists the built-in policies. Those marked with * are the default for davit policy check.",
         mixinStandardHelpOptions = true)
 final class PolicyListCommand implements Runnable {
 

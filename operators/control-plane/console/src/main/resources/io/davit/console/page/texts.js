@@ -238,7 +238,7 @@ export const t = {
 
   policies: {
     installed: 'Policies in this cluster',
-    readyMade: 'Bundled policies, as if they were installed',
+    readyMade: 'Built-in policies, as if they were installed',
     columns: ['Verdict', 'Object', 'Namespace', 'Policy', 'Message'],
     statuses: { fail: 'Denied', warn: 'Warning', error: 'Error', skip: 'Exempted' },
     noPolicies: 'The cluster has no ValidatingAdmissionPolicy.',
