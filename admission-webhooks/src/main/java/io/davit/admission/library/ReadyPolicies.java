@@ -108,7 +108,8 @@ public final class ReadyPolicies {
         for (String parameter : parameters) {
             if (!known.contains(parameter)) {
                 throw new UnreadableManifestException(
-                        parameter, "is not a parameter of a built-in policy; valid parameters: " + String.join(", ", known));
+                        parameter,
+                        "is not a parameter of a built-in policy; valid parameters: " + String.join(", ", known));
             }
         }
     }

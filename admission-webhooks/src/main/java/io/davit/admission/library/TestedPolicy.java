@@ -54,7 +54,8 @@ public record TestedPolicy(String name, List<Manifest> manifests, List<Manifest>
             }
             if (all.isEmpty()) {
                 throw new UnreadableManifestException(
-                        directory.toString(), "has no examples: add objects in good.yaml and bad.yaml next to a policy");
+                        directory.toString(),
+                        "has no examples: add objects in good.yaml and bad.yaml next to a policy");
             }
             return all;
         } catch (NoSuchFileException e) {

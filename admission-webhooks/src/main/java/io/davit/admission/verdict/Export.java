@@ -31,8 +31,7 @@ public final class Export {
             String bound = object.at("/spec/policyName").asString("");
             if (java.stream().anyMatch(policy -> policy.name().equals(bound))) {
                 throw new UnreadableManifestException(
-                        bound,
-                        "is written in Java, so only the webhook service can evaluate it");
+                        bound, "is written in Java, so only the webhook service can evaluate it");
             }
             if (PolicyObjects.is(object, PolicyObjects.VALIDATING)) {
                 exceptions.stream()

@@ -49,7 +49,9 @@ class ConfiguredPoliciesTest {
                         "own:",
                         "ValidatingAdmissionPolicy other, which is not among"),
                 Arguments.of(
-                        Examples.PILOT + "---\n" + Examples.PILOT, "MutatingAdmissionPolicy pilot is also defined in", "own"),
+                        Examples.PILOT + "---\n" + Examples.PILOT,
+                        "MutatingAdmissionPolicy pilot is also defined in",
+                        "own"),
                 Arguments.of(
                         Examples.PILOT.replace("k8s.io/v1", "k8s.io/v2"),
                         "unknown kind",

@@ -223,7 +223,8 @@ class ServiceTest {
                         .isOk());
 
         assertThat(cluster.patch(Examples.ingress("games", "any"), taking).message())
-                .endsWith("the host login.example.com is already used by an Ingress in another namespace (ingress-hosts)");
+                .endsWith(
+                        "the host login.example.com is already used by an Ingress in another namespace (ingress-hosts)");
         assertThat(cluster.dryRun(Examples.ingress("moving", "login.example.com"))
                         .isOk())
                 .isTrue();

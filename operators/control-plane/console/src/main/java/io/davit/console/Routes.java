@@ -73,8 +73,7 @@ final class Routes {
     Mono<Void> answer(Visit visit) {
         String target = visit.target();
         if (CrossSite.isForbidden(visit.request())) {
-            return Replies.refuse(
-                    visit, new ApiException(Reason.FORBIDDEN, "cross-site requests are forbidden"));
+            return Replies.refuse(visit, new ApiException(Reason.FORBIDDEN, "cross-site requests are forbidden"));
         }
         if (!target.startsWith(ROOT)) {
             return target.equals("/console") ? Replies.redirect(visit, ROOT) : null;
@@ -138,7 +137,8 @@ final class Routes {
 
     private Visitor redeem(String code) {
         Visitor visitor = codes.take(Secrets.normalize(code))
-                .orElseThrow(() -> new ApiException(Reason.UNAUTHORIZED, "the code is invalid, already used or expired"));
+                .orElseThrow(
+                        () -> new ApiException(Reason.UNAUTHORIZED, "the code is invalid, already used or expired"));
         host.codeUsed();
         return visitor;
     }

@@ -55,7 +55,9 @@ final class DevelopmentServer {
                         task -> Thread.ofPlatform().name("start-controllers").start(task))
                 .whenComplete((running, failed) -> {
                     if (failed != null) {
-                        LOG.warn("The controllers failed to start, so garbage collection and namespace deletion will not run", failed);
+                        LOG.warn(
+                                "The controllers failed to start, so garbage collection and namespace deletion will not run",
+                                failed);
                     }
                 });
     }

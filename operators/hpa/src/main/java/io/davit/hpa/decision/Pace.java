@@ -97,7 +97,8 @@ final class Pace {
     Limited limit(int current, int desired, int least, int most) {
         if (behavior == null) {
             int limit = Math.max(2 * current, 4);
-            String because = "one step may scale up to twice the current replicas or to 4, whichever is greater: " + limit;
+            String because =
+                    "one step may scale up to twice the current replicas or to 4, whichever is greater: " + limit;
             if (desired < least) {
                 return Limited.tooFew(desired, least);
             }

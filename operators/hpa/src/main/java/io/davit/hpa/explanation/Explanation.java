@@ -43,14 +43,16 @@ final class Explanation {
             case Outcome.Unknown unknown -> unknown(unknown);
             case Outcome.Measured measured -> {
                 if (decision.answers().size() > 1) {
-                    step("The highest recommendation wins: " + replicas(decision.asked()) + ", from " + measured.metric() + ".");
+                    step("The highest recommendation wins: " + replicas(decision.asked()) + ", from "
+                            + measured.metric() + ".");
                 }
                 decision.limits().forEach(this::limit);
             }
         }
         text.append(
                 decision.isChange()
-                        ? "%nResult: scale from %d to %s.%n".formatted(decision.current(), replicas(decision.replicas()))
+                        ? "%nResult: scale from %d to %s.%n"
+                                .formatted(decision.current(), replicas(decision.replicas()))
                         : "%nResult: stay at %s.%n".formatted(replicas(decision.replicas())));
         return text.toString();
     }

@@ -89,8 +89,9 @@ final class Loads {
                 continue;
             }
             if (cells.length != metrics.size() + 1) {
-                throw new ReplayException("line %d of the load has %d columns: expected a time and one column for each of %s"
-                        .formatted(number, cells.length, metrics));
+                throw new ReplayException(
+                        "line %d of the load has %d columns: expected a time and one column for each of %s"
+                                .formatted(number, cells.length, metrics));
             }
             for (int column = 1; column < cells.length; column++) {
                 points.computeIfAbsent(metrics.get(column - 1), any -> new ArrayList<>())

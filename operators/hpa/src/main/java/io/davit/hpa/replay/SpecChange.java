@@ -29,8 +29,9 @@ public record SpecChange(List<String> path, JsonNode value) {
     public static SpecChange parse(String text) {
         Matcher parts = TEXT.matcher(text);
         if (!parts.matches()) {
-            throw new ReplayException("\"" + text
-                    + "\" is not a valid spec change: use a form such as behavior.scaleDown.stabilizationWindowSeconds=60");
+            throw new ReplayException(
+                    "\"" + text
+                            + "\" is not a valid spec change: use a form such as behavior.scaleDown.stabilizationWindowSeconds=60");
         }
         List<String> path = List.of(parts.group("path").replace("]", "").split("[.\\[]"));
         return new SpecChange(path, value(parts.group("value")));

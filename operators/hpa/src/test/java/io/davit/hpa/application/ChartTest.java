@@ -8,9 +8,6 @@ class ChartTest extends ChartContract {
     static final Path CHART = Path.of("../../charts/hpa");
 
     ChartTest() {
-        super(
-                CHART,
-                "1.29",
-                "A HorizontalPodAutoscaler controller that replaces the one in kube-controller-manager.");
+        super(CHART, "1.29", "A HorizontalPodAutoscaler controller that replaces the one in kube-controller-manager.");
     }
 }

@@ -163,7 +163,8 @@ class PrometheusTest {
         assertThatThrownBy(() -> ofPods("requests or label_replace(requests, \"a\", \"b\", \"\", \"\")"))
                 .hasMessageContaining("multiple series for pod web-");
         assertThatThrownBy(() -> ofObject("requests")).hasMessageContaining("returned 4 series instead of one");
-        assertThatThrownBy(() -> external("requests[1m]")).hasMessageContaining("returned a matrix instead of one value");
+        assertThatThrownBy(() -> external("requests[1m]"))
+                .hasMessageContaining("returned a matrix instead of one value");
         assertThatThrownBy(() -> external("nothing")).hasMessage("no metrics returned from Prometheus");
         assertThatThrownBy(() -> external("broken")).hasMessage("Prometheus returned a non-finite value: NaN");
     }
