@@ -86,7 +86,7 @@ class SnapshotReadingTest {
                         davit snapshot get: secrets/default/locked is encrypted at rest by aesgcm:v1:key1: only an API server with that key can read it
                         davit snapshot get: services/default/small is not in FILE; an object with that name exists in namespace golden-suouojs
                         davit snapshot get: FILE has no resource type "gadget"
-                        davit snapshot get: FILE: revision 99 is not in the snapshot: it has 1 to 11
+                        davit snapshot get: FILE: revision 99 is not in the snapshot, which has revisions 1 to 11
                         davit snapshot get: NOTHING does not exist
                         """.replace("FILE", file)
                 .replace("NOTHING", temp.resolve("nothing").toString()));
