@@ -1,5 +1,6 @@
 package io.davit.etcd;
 
+import io.davit.repository.error.RepositoryException;
 import io.davit.repository.error.RepositoryException.Reason;
 import io.davit.copies.Restarts;
 import io.davit.copies.Tries;
