@@ -71,7 +71,7 @@ final class StatefulStep {
     }
 
     Next take() {
-        keepClaims();
+        applyRetentionPolicy(pods.subMap(first, end), false);
         if (fill() && shrink() && isRolling()) {
             roll();
         }
@@ -134,10 +134,10 @@ final class StatefulStep {
 
     /** Deletes the pods outside the range of ordinals, the highest first. In order, an unavailable one waits until all below it are available. */
     private boolean shrink() {
-        List<Pod> condemned = pods.descendingMap().entrySet().stream()
-                .filter(each -> each.getKey() < first || each.getKey() >= end)
-                .map(Map.Entry::getValue)
-                .toList();
+        TreeMap<Integer, Pod> outside = new TreeMap<>(pods);
+        outside.subMap(first, end).clear();
+        applyRetentionPolicy(outside, true);
+        List<Pod> condemned = List.copyOf(outside.descendingMap().values());
         if (!isOrdered() || condemned.isEmpty()) {
             condemned.stream().filter(pod -> !changes.isDeleted(pod)).forEach(pod -> changes.delete(set, pod));
             return true;
@@ -183,17 +183,16 @@ final class StatefulStep {
         return Objects.requireNonNullElse(pod.getMetadata().getLabels().get(Identity.REVISION), "");
     }
 
-    /** Claims stay, or go with the set, or with pods that are no longer wanted. */
-    private void keepClaims() {
+    /** Makes the StatefulSet, a condemned pod or neither the owner of each pod's PVCs. */
+    private void applyRetentionPolicy(Map<Integer, Pod> some, boolean condemned) {
         var policy = spec.getPersistentVolumeClaimRetentionPolicy();
         if (policy == null || spec.getVolumeClaimTemplates().isEmpty()) {
             return;
         }
         boolean withSet = "Delete".equals(policy.getWhenDeleted());
         boolean withPod = "Delete".equals(policy.getWhenScaled());
-        pods.forEach((ordinal, pod) -> {
-            boolean wanted = ordinal >= first && ordinal < end;
-            Optional<HasMetadata> owner = !wanted && withPod ? Optional.of(pod) : Optional.empty();
+        some.forEach((ordinal, pod) -> {
+            Optional<HasMetadata> owner = condemned && withPod ? Optional.of(pod) : Optional.empty();
             changes.own(set, ordinal, pod, owner.or(() -> withSet ? Optional.of(set) : Optional.empty()));
         });
     }

@@ -1,5 +1,6 @@
 package io.davit.controllers.workloads.statefulsets;
 
+import io.fabric8.kubernetes.api.model.OwnerReference;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.controllers.workloads.WorkloadFixture;
@@ -116,6 +117,22 @@ class StatefulSetsTest {
         cluster.eventually(
                 () -> assertThat(cluster.only(StatefulSet.class).getStatus().getReplicas())
                         .isOne());
+    }
+
+    @Test
+    void aPodOwnsItsPvcOnlyWhenItsTurnToBeScaledDownHasCome() {
+        HasMetadata set = create("replicas: 1, " + CLAIMS);
+        startReadyPods(1);
+
+        cluster.patch(set, "{spec: {ordinals: {start: 1}}}");
+        Pod next = cluster.awaitActivePods(2).getLast();
+        assertThat(cluster.list(PersistentVolumeClaim.class).getFirst().getMetadata().getOwnerReferences()).isEmpty();
+
+        cluster.ready(next);
+        cluster.awaitActivePods(1);
+        assertThat(cluster.list(PersistentVolumeClaim.class).getFirst().getMetadata().getOwnerReferences())
+                .extracting(OwnerReference::getName)
+                .containsExactly("db-0");
     }
 
     @Test
