@@ -1,5 +1,6 @@
 package io.davit.builtin.batch;
 
+import java.util.stream.Stream;
 import io.davit.builtin.rules.Field;
 import io.davit.builtin.rules.Rules;
 import io.davit.builtin.rules.Shown;
@@ -21,7 +22,9 @@ final class JobStatusRules {
             rules.notNegative(status.get(count));
         }
         uncounted(status.get("uncountedTerminatedPods"), rules);
-        finished(job, status, before, rules);
+        if (changesOutcome(status, before)) {
+            finished(job, status, rules);
+        }
         indexes(job.get("spec"), status, before, rules);
         criteria(status, rules);
         changes(job, status, before, rules);
@@ -40,7 +43,18 @@ final class JobStatusRules {
         }
     }
 
-    private static void finished(Field job, Field status, Field before, Rules rules) {
+    /** A Job that finished under an older version of Kubernetes may violate the current rules. It stays updatable in all other fields. */
+    private static boolean changesOutcome(Field status, Field before) {
+        return Stream.of("Complete", "Failed", "FailureTarget", "SuccessCriteriaMet")
+                        .anyMatch(type -> isTrue(status, type) != isTrue(before, type))
+                || differs(status, before, "active", "startTime", "completionTime", "uncountedTerminatedPods");
+    }
+
+    private static boolean differs(Field status, Field before, String... fields) {
+        return Stream.of(fields).anyMatch(field -> !status.get(field).same(before.get(field)));
+    }
+
+    private static void finished(Field job, Field status, Rules rules) {
         boolean complete = isTrue(status, "Complete");
         boolean failed = isTrue(status, "Failed");
         Field conditions = status.get("conditions");
@@ -124,11 +138,11 @@ final class JobStatusRules {
             rules.invalid(failed, "failedIndexes and completedIndexes overlap at index: " + done.overlap(lost));
         }
         boolean finished = isTrue(status, "Complete") || isTrue(status, "Failed");
-        if (status.get("terminating").number() > 0 && finished) {
+        if (status.get("terminating").number() > 0 && finished && (differs(status, before, "terminating") || changesOutcome(status, before))) {
             rules.invalid(status.get("terminating"), "terminating>0 is invalid for finished job");
         }
         Field ready = status.get("ready");
-        if (ready.isPresent() && ready.number() > status.get("active").number()) {
+        if (ready.isPresent() && ready.number() > status.get("active").number() && differs(status, before, "ready", "active")) {
             rules.invalid(ready, "cannot set more ready pods than active");
         }
     }
