@@ -1,5 +1,8 @@
 package io.davit.controllers.workloads.statefulsets;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import java.util.Map;
 import io.davit.controllers.workloads.Dependents;
 import io.davit.controllers.workloads.Writer;
 import io.davit.operator.runtime.controller.Cluster;
@@ -106,6 +109,17 @@ final class Changes {
                 throw e;
             }
         }
+    }
+
+    /** Restores the identity labels of a pod that was adopted or edited. */
+    void label(StatefulSet set, int ordinal, Pod pod) {
+        Map<String, String> labels = Identity.labels(set, ordinal);
+        if (isDeleted(pod) || pod.getMetadata().getLabels().entrySet().containsAll(labels.entrySet())) {
+            return;
+        }
+        ObjectNode metadata = JsonNodeFactory.instance.objectNode();
+        labels.forEach(metadata.putObject("labels")::put);
+        pods.wrote(set, writer.patchMetadata(pod, metadata));
     }
 
     void delete(StatefulSet set, Pod pod) {

@@ -1,5 +1,6 @@
 package io.davit.controllers.workloads.statefulsets;
 
+import java.util.Map;
 import io.davit.controllers.workloads.PodMaker;
 import io.davit.controllers.workloads.revisions.History;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
@@ -38,8 +39,7 @@ final class Identity {
         return new PodBuilder(pod)
                 .editMetadata()
                 .withName(name)
-                .addToLabels(POD_NAME, name)
-                .addToLabels(INDEX, Integer.toString(ordinal))
+                .addToLabels(labels(set, ordinal))
                 .addToLabels(REVISION, revision)
                 .endMetadata()
                 .editSpec()
@@ -48,6 +48,11 @@ final class Identity {
                 .withVolumes(volumes(set, pod, ordinal))
                 .endSpec()
                 .build();
+    }
+
+    /** The labels by which a Service selects one pod. */
+    static Map<String, String> labels(StatefulSet set, int ordinal) {
+        return Map.of(POD_NAME, set.getMetadata().getName() + "-" + ordinal, INDEX, Integer.toString(ordinal));
     }
 
     private static List<Volume> volumes(StatefulSet set, Pod pod, int ordinal) {

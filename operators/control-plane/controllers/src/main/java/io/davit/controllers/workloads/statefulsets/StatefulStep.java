@@ -71,6 +71,7 @@ final class StatefulStep {
     }
 
     Next take() {
+        pods.subMap(first, end).forEach((ordinal, pod) -> changes.label(set, ordinal, pod));
         applyRetentionPolicy(pods.subMap(first, end), false);
         if (fill() && shrink() && isRolling()) {
             roll();

@@ -103,6 +103,17 @@ class StatefulSetsTest {
     }
 
     @Test
+    void restoresTheIdentityLabelsOfAPod() {
+        create("replicas: 1");
+        startReadyPods(1);
+        Pod pod = cluster.only(Pod.class);
+
+        cluster.patch(pod, "{metadata: {labels: {statefulset.kubernetes.io/pod-name: a, apps.kubernetes.io/pod-index: '7'}}}");
+
+        cluster.eventually(() -> assertThat(cluster.only(Pod.class).getMetadata().getLabels()).isEqualTo(pod.getMetadata().getLabels()));
+    }
+
+    @Test
     void createsAPodOnceItsNameIsFree() {
         Pod other = (Pod) cluster.create(
                 "{apiVersion: v1, kind: Pod, metadata: {name: db-0}, spec: {containers: [{name: app, image: other}]}}");
