@@ -101,7 +101,7 @@ final class DeploymentStep {
             return Next.change();
         }
         DeploymentStatus status = report.judge(rollout, current, all());
-        if (current != null && report.isComplete(status)) {
+        if (current != null && report.isComplete(status) && !(isRecreated() && haveOldPods())) {
             cleanUp();
         }
         write(status);

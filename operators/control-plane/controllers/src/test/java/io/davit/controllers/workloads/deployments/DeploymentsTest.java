@@ -49,6 +49,30 @@ class DeploymentsTest {
     }
 
     @Test
+    void recreateKeepsTheOldReplicaSetBesideAnExistingNewOne() {
+        HasMetadata deployment = cluster.create("""
+                {apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {revisionHistoryLimit: 0, selector: {matchLabels: {app: web}},
+                  template: {metadata: {labels: {app: web}}, spec: {nodeName: node, containers: [{name: app, image: one}]}}}}
+                """);
+        cluster.start(new Deployments(), Replicas.ofReplicaSets());
+        cluster.ready(cluster.awaitActivePods(1).getFirst());
+        cluster.eventually(
+                () -> assertThat(cluster.only(Deployment.class).getStatus().getAvailableReplicas())
+                        .isOne());
+        cluster.patch(deployment, "{spec: {template: {spec: {containers: [{name: app, image: two}]}}}}");
+        cluster.awaitActivePods(2);
+
+        cluster.patch(deployment, "{spec: {strategy: {type: Recreate, rollingUpdate: null}}}");
+        cluster.awaitActivePods(1);
+        cluster.patch(deployment, "{spec: {replicas: 0}}");
+
+        cluster.eventually(
+                () -> assertThat(cluster.only(Deployment.class).getStatus().getTerminatingReplicas())
+                        .isEqualTo(2));
+        assertThat(cluster.list(ReplicaSet.class)).hasSize(2);
+    }
+
+    @Test
     void recreateKeepsTheOldReplicaSetUntilItsPodsHaveTerminated() {
         HasMetadata deployment = cluster.create("""
                 {apiVersion: apps/v1, kind: Deployment, metadata: {name: web},
