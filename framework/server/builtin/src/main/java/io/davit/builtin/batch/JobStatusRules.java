@@ -1,6 +1,5 @@
 package io.davit.builtin.batch;
 
-import java.util.stream.Stream;
 import io.davit.builtin.rules.Field;
 import io.davit.builtin.rules.Rules;
 import io.davit.builtin.rules.Shown;
@@ -9,6 +8,7 @@ import java.time.format.DateTimeParseException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Checks updates of a Job's status. */
 final class JobStatusRules {
@@ -138,11 +138,15 @@ final class JobStatusRules {
             rules.invalid(failed, "failedIndexes and completedIndexes overlap at index: " + done.overlap(lost));
         }
         boolean finished = isTrue(status, "Complete") || isTrue(status, "Failed");
-        if (status.get("terminating").number() > 0 && finished && (differs(status, before, "terminating") || changesOutcome(status, before))) {
+        if (status.get("terminating").number() > 0
+                && finished
+                && (differs(status, before, "terminating") || changesOutcome(status, before))) {
             rules.invalid(status.get("terminating"), "terminating>0 is invalid for finished job");
         }
         Field ready = status.get("ready");
-        if (ready.isPresent() && ready.number() > status.get("active").number() && differs(status, before, "ready", "active")) {
+        if (ready.isPresent()
+                && ready.number() > status.get("active").number()
+                && differs(status, before, "ready", "active")) {
             rules.invalid(ready, "cannot set more ready pods than active");
         }
     }

@@ -70,7 +70,8 @@ class JobStrategyTest {
     void theStatusOfAnOlderKubernetesStaysUpdatable() {
         String failed = "{'startTime': '2020-01-01T00:00:00Z', 'failed': %d, 'ready': 1, 'terminating': 1,"
                 + " 'conditions': [{'type': 'Failed', 'status': 'True'}]}";
-        assertThat(rejectedStatusFields("{}", failed.formatted(1), failed.formatted(2))).isEmpty();
+        assertThat(rejectedStatusFields("{}", failed.formatted(1), failed.formatted(2)))
+                .isEmpty();
         assertThat(rejectedStatusFields("{}", "{}", failed.formatted(2)))
                 .containsExactly("status.conditions", "status.terminating", "status.ready");
     }

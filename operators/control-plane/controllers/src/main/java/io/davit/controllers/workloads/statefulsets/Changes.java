@@ -1,8 +1,7 @@
 package io.davit.controllers.workloads.statefulsets;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import java.util.Map;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.controllers.workloads.Dependents;
 import io.davit.controllers.workloads.Writer;
 import io.davit.operator.runtime.controller.Cluster;
@@ -17,6 +16,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Creates and deletes pods of StatefulSets with their claims, and says so in Events. */

@@ -1,6 +1,5 @@
 package io.davit.controllers.workloads.statefulsets;
 
-import java.util.Map;
 import io.davit.controllers.workloads.PodMaker;
 import io.davit.controllers.workloads.revisions.History;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
@@ -13,6 +12,7 @@ import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 

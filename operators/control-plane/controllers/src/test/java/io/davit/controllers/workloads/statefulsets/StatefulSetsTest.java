@@ -1,6 +1,5 @@
 package io.davit.controllers.workloads.statefulsets;
 
-import io.fabric8.kubernetes.api.model.OwnerReference;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.controllers.workloads.WorkloadFixture;
@@ -8,6 +7,7 @@ import io.davit.test.DavitExtension;
 import io.davit.test.RunningDavit;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.ControllerRevision;
@@ -108,9 +108,13 @@ class StatefulSetsTest {
         startReadyPods(1);
         Pod pod = cluster.only(Pod.class);
 
-        cluster.patch(pod, "{metadata: {labels: {statefulset.kubernetes.io/pod-name: a, apps.kubernetes.io/pod-index: '7'}}}");
+        cluster.patch(
+                pod,
+                "{metadata: {labels: {statefulset.kubernetes.io/pod-name: a, apps.kubernetes.io/pod-index: '7'}}}");
 
-        cluster.eventually(() -> assertThat(cluster.only(Pod.class).getMetadata().getLabels()).isEqualTo(pod.getMetadata().getLabels()));
+        cluster.eventually(
+                () -> assertThat(cluster.only(Pod.class).getMetadata().getLabels())
+                        .isEqualTo(pod.getMetadata().getLabels()));
     }
 
     @Test
@@ -137,11 +141,18 @@ class StatefulSetsTest {
 
         cluster.patch(set, "{spec: {ordinals: {start: 1}}}");
         Pod next = cluster.awaitActivePods(2).getLast();
-        assertThat(cluster.list(PersistentVolumeClaim.class).getFirst().getMetadata().getOwnerReferences()).isEmpty();
+        assertThat(cluster.list(PersistentVolumeClaim.class)
+                        .getFirst()
+                        .getMetadata()
+                        .getOwnerReferences())
+                .isEmpty();
 
         cluster.ready(next);
         cluster.awaitActivePods(1);
-        assertThat(cluster.list(PersistentVolumeClaim.class).getFirst().getMetadata().getOwnerReferences())
+        assertThat(cluster.list(PersistentVolumeClaim.class)
+                        .getFirst()
+                        .getMetadata()
+                        .getOwnerReferences())
                 .extracting(OwnerReference::getName)
                 .containsExactly("db-0");
     }
