@@ -1,0 +1,110 @@
+package io.davit.e2e.controllers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
+import io.fabric8.kubernetes.client.http.HttpRequest;
+import io.fabric8.kubernetes.client.http.HttpResponse;
+import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import tools.jackson.databind.node.ObjectNode;
+
+/** A client of one API server, with informers for everything that workload controllers read or write. */
+final class ApiServer implements AutoCloseable {
+
+    private static final int MOST_CONCURRENT_REQUESTS = 256;
+
+    private final KubernetesClient client;
+    private final Map<String, Namespace> namespaces = new ConcurrentHashMap<>();
+
+    ApiServer(Path kubeconfig) {
+        Config config = Config.fromKubeconfig(kubeconfig.toFile());
+        config.setMaxConcurrentRequests(MOST_CONCURRENT_REQUESTS);
+        config.setMaxConcurrentRequestsPerHost(MOST_CONCURRENT_REQUESTS);
+        client = new KubernetesClientBuilder().withConfig(config).build();
+        for (Kind kind : Kind.values()) {
+            inform(kind);
+        }
+    }
+
+    private void inform(Kind kind) {
+        ResourceDefinitionContext resource = new ResourceDefinitionContext.Builder()
+                .withGroup(kind.group())
+                .withVersion("v1")
+                .withKind(kind.name())
+                .withPlural(kind.plural())
+                .withNamespaced(true)
+                .build();
+        client.genericKubernetesResources(resource).inAnyNamespace().inform(new ResourceEventHandler<>() {
+            @Override
+            public void onAdd(GenericKubernetesResource object) {
+                ObjectNode tree = Json.MAPPER.valueToTree(object);
+                namespace(object.getMetadata().getNamespace()).observe(tree.put("kind", kind.name()));
+            }
+
+            @Override
+            public void onUpdate(GenericKubernetesResource before, GenericKubernetesResource object) {
+                if (!before.getMetadata().getUid().equals(object.getMetadata().getUid())) {
+                    onDelete(before, true);
+                }
+                onAdd(object);
+            }
+
+            @Override
+            public void onDelete(GenericKubernetesResource object, boolean stale) {
+                namespace(object.getMetadata().getNamespace())
+                        .forget(object.getMetadata().getUid());
+            }
+        });
+    }
+
+    Namespace namespace(String name) {
+        return namespaces.computeIfAbsent(name, any -> new Namespace(this, name));
+    }
+
+    /** Creates a namespace in which pods are admitted at once. */
+    Namespace createNamespace(String name) {
+        require("POST", "/api/v1/namespaces", Json.of("{'metadata': {'name': '%s'}}", name));
+        String accounts = "/api/v1/namespaces/" + name + "/serviceaccounts";
+        assertThat(send("POST", accounts, Json.of("{'metadata': {'name': 'default'}}"))
+                        .code())
+                .isIn(201, 409);
+        return namespace(name);
+    }
+
+    /** Registers a node that is tainted only as its spec says. */
+    void createNode(ObjectNode node) {
+        require("POST", "/api/v1/nodes", node);
+        require("PATCH", "/api/v1/nodes/" + Json.name(node), node);
+    }
+
+    void require(String method, String path, ObjectNode body) {
+        HttpResponse<String> response = send(method, path, body);
+        assertThat(response.isSuccessful())
+                .as("%s %s: %s", method, path, response.body())
+                .isTrue();
+    }
+
+    HttpResponse<String> send(String method, String path, ObjectNode body) {
+        HttpRequest request = client.getHttpClient()
+                .newHttpRequestBuilder()
+                .uri(client.getMasterUrl().toString().replaceFirst("/$", "") + path)
+                .method(
+                        method,
+                        method.equals("PATCH") ? "application/merge-patch+json" : "application/json",
+                        body.toString())
+                .build();
+        return client.getHttpClient().sendAsync(request, String.class).join();
+    }
+
+    @Override
+    public void close() {
+        client.close();
+    }
+}

@@ -1,0 +1,179 @@
+package io.davit.e2e.controllers;
+
+import static org.awaitility.Awaitility.await;
+
+import io.fabric8.kubernetes.client.http.HttpResponse;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+import org.awaitility.core.ConditionTimeoutException;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Runs a sequence in one namespace of each control plane, in lockstep, and compares the settled state after every step.
+ *
+ * @param clock the time up to which both control planes have shown that they react, on the scale of {@link System#nanoTime}
+ * @param quiet how long equal states must stay unchanged to count as settled
+ * @param patience how long different states must stay unchanged to count as a difference
+ */
+record Comparison(Namespace davit, Namespace kubernetes, LongSupplier clock, Duration quiet, Duration patience) {
+
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
+    private static final Duration RESYNC_AFTER = Duration.ofSeconds(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+
+    /** Returns the steps up to the first difference, and that difference. */
+    Optional<String> run(List<Step> steps) {
+        StringBuilder report = new StringBuilder();
+        for (Step step : steps) {
+            report.append("  ").append(step).append('\n');
+            if (!apply(step, report)) {
+                report.append(isQuietFor(patience, davit) ? "" : "Davit has not settled\n");
+                report.append(isQuietFor(patience, kubernetes) ? "" : "Kubernetes has not settled\n");
+                return Optional.of(report + davit.snapshot().differences(kubernetes.snapshot()));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private boolean apply(Step step, StringBuilder report) {
+        return switch (step) {
+            case Step.Request request -> {
+                HttpResponse<String> expected = send(kubernetes, request);
+                HttpResponse<String> actual = send(davit, request);
+                if (!expected.isSuccessful() || !actual.isSuccessful()) {
+                    report.append("    Davit: %d, Kubernetes: %d%n".formatted(actual.code(), expected.code()));
+                }
+                yield settle() && actual.isSuccessful() == expected.isSuccessful();
+            }
+            case Step.Sync sync -> sync(sync.rounds());
+            case Step.OnPod onPod -> onPod(onPod);
+        };
+    }
+
+    private static HttpResponse<String> send(Namespace namespace, Step.Request request) {
+        String subpath = switch (request.kind()) {
+            case EndpointSlice -> "";
+            case Pod -> "?labelSelector=%21app";
+            default -> request.method().equals("POST") ? "" : "/" + Sequence.NAME;
+        };
+        return namespace.send(request.method(), request.kind(), subpath, request.body());
+    }
+
+    private boolean sync(int rounds) {
+        for (int round = 0; round < rounds; round++) {
+            boolean changed = new Kubelet(kubernetes).sync();
+            if (!new Kubelet(davit).sync() && !changed) {
+                break;
+            }
+            if (!settle()) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private boolean onPod(Step.OnPod step) {
+        List<Namespace> both = List.of(kubernetes, davit);
+        List<List<ObjectNode>> pods = both.stream()
+                .map(namespace -> namespace.snapshot().pods().stream()
+                        .filter(Kubelet::isActive)
+                        .toList())
+                .toList();
+        for (int i = 0; i < both.size(); i++) {
+            List<ObjectNode> active = pods.get(i);
+            if (!active.isEmpty()) {
+                action(step.event(), both.get(i)).accept(active.get(step.choice() % active.size()));
+            }
+        }
+        return settle();
+    }
+
+    private static Consumer<ObjectNode> action(Step.PodEvent event, Namespace namespace) {
+        Kubelet kubelet = new Kubelet(namespace);
+        return switch (event) {
+            case SUCCEEDS -> pod -> kubelet.exit(pod, 0);
+            case FAILS -> pod -> kubelet.exit(pod, 1);
+            case FAILS_WITH_42 -> pod -> kubelet.exit(pod, 42);
+            case BECOMES_UNREADY -> kubelet::failReadinessProbe;
+            case BECOMES_READY -> kubelet::passReadinessProbe;
+            case IS_DELETED ->
+                pod -> {
+                    // A Job's backoff begins when the pod became unready, which is long ago.
+                    if (Json.text(pod, "/metadata/ownerReferences/0/kind").equals("Job")) {
+                        kubelet.failReadinessProbe(pod);
+                    }
+                    namespace.send("DELETE", Kind.Pod, "/" + Json.name(pod), Json.of("{}"));
+                };
+            case LOSES_ITS_LABEL ->
+                pod -> namespace.send(
+                        "PATCH",
+                        Kind.Pod,
+                        "/" + Json.name(pod),
+                        Json.of("{'metadata': {'labels': {'app': null, 'batch.kubernetes.io/controller-uid': null}}}"));
+        };
+    }
+
+    /** Waits for the controllers, and returns whether the states are equal. */
+    private boolean settle() {
+        if (settle(RESYNC_AFTER)) {
+            return true;
+        }
+        resync(Kind.StatefulSet);
+        resync(Kind.Service);
+        return settle(patience);
+    }
+
+    private boolean settle(Duration limit) {
+        try {
+            await().pollInSameThread()
+                    .dontCatchUncaughtExceptions()
+                    .pollDelay(Duration.ZERO)
+                    .pollInterval(POLL_INTERVAL)
+                    .atMost(TIMEOUT)
+                    .until(() -> isQuietFor(quiet) && (isEqual() ? !hasNewObject() : isQuietFor(limit)));
+            return isEqual();
+        } catch (ConditionTimeoutException e) {
+            return false;
+        }
+    }
+
+    /**
+     * Kubernetes misses two kinds of change: that a PVC or foreign pod no longer blocks a StatefulSet, and that an unready pod of a Service has finished. Davit
+     * gets no such help.
+     */
+    private void resync(Kind kind) {
+        for (String value : List.of("'true'", "null")) {
+            ObjectNode patch = Json.of("{'metadata': {'labels': {'resync': %s}}}", value);
+            kubernetes.send("PATCH", kind, "/" + Sequence.NAME, patch);
+        }
+    }
+
+    private boolean isQuietFor(Duration period) {
+        return isQuietFor(period, davit) && isQuietFor(period, kubernetes);
+    }
+
+    private boolean isQuietFor(Duration period, Namespace namespace) {
+        return clock.getAsLong() - namespace.lastChange() >= period.toNanos();
+    }
+
+    private boolean isEqual() {
+        return davit.snapshot().isObserved()
+                && kubernetes.snapshot().isObserved()
+                && davit.snapshot().matches(kubernetes.snapshot());
+    }
+
+    /** Controllers order ReplicaSets, and the pods of a node, by creation time and then by name. Names differ, so creation times must. */
+    private boolean hasNewObject() {
+        Instant limit = Instant.now().minusSeconds(1);
+        return Stream.of(davit, kubernetes)
+                .flatMap(namespace ->
+                        namespace.list(namespace.list(Kind.DaemonSet).isEmpty() ? Kind.ReplicaSet : Kind.Pod).stream())
+                .anyMatch(set -> Instant.parse(Json.text(set, "/metadata/creationTimestamp"))
+                        .isAfter(limit));
+    }
+}

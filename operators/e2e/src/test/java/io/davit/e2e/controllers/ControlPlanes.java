@@ -1,0 +1,87 @@
+package io.davit.e2e.controllers;
+
+import static io.davit.e2e.Terminal.quote;
+
+import io.davit.e2e.Checkout;
+import io.davit.e2e.Started;
+import java.io.IOException;
+import java.nio.file.Path;
+
+/** Starts Davit and Kubernetes with the controllers that are compared, and without nodes. */
+final class ControlPlanes {
+
+    private static final String SUPPORTING_CONTROLLERS = "serviceaccount-controller";
+    private static final String WORKLOAD_CONTROLLERS = String.join(
+            ",",
+            "deployment-controller",
+            "replicaset-controller",
+            "statefulset-controller",
+            "daemonset-controller",
+            "job-controller",
+            "endpoints-controller",
+            "endpointslice-controller",
+            "garbage-collector-controller",
+            "persistentvolumeclaim-protection-controller");
+
+    /** On by default in the version that Davit follows. */
+    private static final String FEATURE_GATES = " --feature-gates DeploymentReplicaSetTerminatingReplicas=true";
+
+    private static final String NO_THROTTLING = " --kube-api-qps 1000 --kube-api-burst 1000";
+
+    private final Path directory;
+
+    ControlPlanes(Path directory) {
+        this.directory = directory;
+    }
+
+    Path davitKubeconfig() {
+        return directory.resolve("davit/kubeconfig");
+    }
+
+    Path kubernetesKubeconfig() {
+        return directory.resolve("kubernetes/kubeconfig");
+    }
+
+    Started startDavit() throws IOException, InterruptedException {
+        return startDavit(SUPPORTING_CONTROLLERS + "," + WORKLOAD_CONTROLLERS);
+    }
+
+    Started startDavitWithoutWorkloadControllers() throws IOException, InterruptedException {
+        return startDavit(SUPPORTING_CONTROLLERS);
+    }
+
+    private Started startDavit(String controllers) throws IOException, InterruptedException {
+        Started davit = Checkout.terminal()
+                .start(
+                        "exec %s up --data %s --port 0 --nodes 0 --no-console --load-balancer-range none --backup-dir none --controllers %s"
+                                .formatted(Checkout.DAVIT, quote(directory.resolve("davit")), controllers));
+        try {
+            davit.awaitLine("export KUBECONFIG");
+            return davit;
+        } catch (AssertionError e) {
+            davit.close();
+            throw e;
+        }
+    }
+
+    /** Runs kube-controller-manager against Davit's API server. */
+    Started startControllerManager() throws IOException {
+        return Checkout.terminal()
+                .start("exec kube-controller-manager --secure-port 0 --leader-elect=false --kubeconfig "
+                        + quote(davitKubeconfig()) + " --controllers " + WORKLOAD_CONTROLLERS + NO_THROTTLING);
+    }
+
+    void startKubernetes() throws IOException, InterruptedException {
+        String flags =
+                "--controllers " + SUPPORTING_CONTROLLERS + "," + WORKLOAD_CONTROLLERS + NO_THROTTLING + FEATURE_GATES;
+        Checkout.terminal().run("CONTROLLER_FLAGS=" + quote(flags) + " " + controlPlane("up") + FEATURE_GATES);
+    }
+
+    void stopKubernetes() throws IOException, InterruptedException {
+        Checkout.terminal().run(controlPlane("down"));
+    }
+
+    private String controlPlane(String verb) {
+        return Checkout.script("control-plane") + " " + verb + " " + quote(directory.resolve("kubernetes"));
+    }
+}

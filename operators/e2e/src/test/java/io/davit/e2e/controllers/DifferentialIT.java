@@ -1,0 +1,101 @@
+package io.davit.e2e.controllers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.davit.e2e.Started;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.LongSupplier;
+import java.util.stream.Gatherers;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs random sequences of changes on Davit and on Kubernetes. {@code -Ddavit.seeds=1-500,742} chooses the seeds. */
+@Tag("e2e")
+class DifferentialIT {
+
+    private static final int CONCURRENCY = Integer.getInteger("davit.concurrency", 24);
+
+    /** One test, because most of its time goes to starting servers. */
+    @Test
+    void controllersTakeOverFromKubernetesAndSettleInTheSameStates(@TempDir Path directory) throws Exception {
+        ControlPlanes planes = new ControlPlanes(directory);
+        Takeover takeover = Takeover.prepare(planes);
+        try (Started _ = planes.startDavit()) {
+            planes.startKubernetes();
+            try (ApiServer davit = new ApiServer(planes.davitKubeconfig());
+                    ApiServer kubernetes = new ApiServer(planes.kubernetesKubeconfig())) {
+                takeover.verify(davit);
+                Sequence.nodes().forEach(kubernetes::createNode);
+                try (Heartbeat first = new Heartbeat(davit);
+                        Heartbeat second = new Heartbeat(kubernetes)) {
+                    LongSupplier clock = () -> Math.min(first.confirmed(), second.confirmed());
+                    assertThat(differences(davit, kubernetes, clock).values()).isEmpty();
+                }
+            }
+        } finally {
+            planes.stopKubernetes();
+        }
+    }
+
+    /** Controllers race with each other, in Kubernetes too. A difference counts only if slower runs have it as well. */
+    private static Map<Long, String> differences(ApiServer davit, ApiServer kubernetes, LongSupplier clock) {
+        List<Long> seeds = seeds(System.getProperty("davit.seeds", "1-8"));
+        Map<Long, String> differences = new TreeMap<>();
+        for (Pace pace : Pace.values()) {
+            differences.clear();
+            Instant start = Instant.now();
+            seeds.stream()
+                    .gather(Gatherers.mapConcurrent(
+                            CONCURRENCY, seed -> Map.entry(seed, compare(davit, kubernetes, clock, seed, pace))))
+                    .forEach(result -> result.getValue().ifPresent(text -> differences.put(result.getKey(), text)));
+            System.out.printf(
+                    "%s: %d sequences in %d s, of which these differ: %s%n",
+                    pace, seeds.size(), Duration.between(start, Instant.now()).toSeconds(), differences.keySet());
+            if (pace == Pace.FAST) {
+                differences.values().forEach(System.out::print);
+            }
+            seeds = List.copyOf(differences.keySet());
+        }
+        return differences;
+    }
+
+    enum Pace {
+        FAST(50, 3),
+        SLOW(700, 8);
+
+        final Duration quiet;
+        final Duration patience;
+
+        Pace(int quietMillis, int patienceSeconds) {
+            quiet = Duration.ofMillis(quietMillis);
+            patience = Duration.ofSeconds(patienceSeconds);
+        }
+    }
+
+    private static Optional<String> compare(
+            ApiServer davit, ApiServer kubernetes, LongSupplier clock, long seed, Pace pace) {
+        String name = "seed-" + seed + "-" + pace.ordinal();
+        return new Comparison(
+                        davit.createNamespace(name), kubernetes.createNamespace(name), clock, pace.quiet, pace.patience)
+                .run(Sequence.of(seed))
+                .map(difference -> "%nseed %d%n%s%n".formatted(seed, difference));
+    }
+
+    static List<Long> seeds(String ranges) {
+        return Arrays.stream(ranges.split(",", -1))
+                .map(range -> range.split("-", 2))
+                .flatMapToLong(
+                        ends -> LongStream.rangeClosed(Long.parseLong(ends[0]), Long.parseLong(ends[ends.length - 1])))
+                .boxed()
+                .toList();
+    }
+}

@@ -1,0 +1,51 @@
+package io.davit.e2e.controllers;
+
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Changes an empty ReplicaSet again whenever its controller has observed the last change. Waiting is measured by these round trips, so a control plane that
+ * lacks CPU time is not taken for a settled one.
+ */
+final class Heartbeat implements AutoCloseable {
+
+    private static final String NAME = "heartbeat";
+    private static final int PERIOD_MILLIS = 100;
+
+    private final Namespace namespace;
+    private final ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor();
+    private int generation = 1;
+    private long sent = System.nanoTime();
+    private volatile long confirmed = sent;
+
+    @SuppressWarnings("FutureReturnValueIgnored")
+    Heartbeat(ApiServer server) {
+        namespace = server.createNamespace(NAME);
+        server.require("POST", Kind.ReplicaSet.path(NAME), Json.of("""
+                {'metadata': {'name': '%s'}, 'spec': {'replicas': 0, 'selector': {'matchLabels': {'a': 'b'}},
+                 'template': {'metadata': {'labels': {'a': 'b'}}, 'spec': {'containers': [{'name': 'app', 'image': 'app'}]}}}}
+                """, NAME));
+        scheduler.scheduleWithFixedDelay(this::beat, 0, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    private void beat() {
+        if (namespace.list(Kind.ReplicaSet).stream()
+                .anyMatch(set -> set.at("/status/observedGeneration").asInt(0) == generation)) {
+            confirmed = sent;
+            sent = System.nanoTime();
+            namespace.require(
+                    "PATCH", Kind.ReplicaSet, "/" + NAME, Json.of("{'spec': {'minReadySeconds': %d}}", generation++));
+        }
+    }
+
+    /** When the last completed round trip began, on the scale of {@link System#nanoTime}. */
+    long confirmed() {
+        return confirmed;
+    }
+
+    @Override
+    public void close() {
+        scheduler.close();
+    }
+}

@@ -1,0 +1,114 @@
+package io.davit.e2e.controllers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.client.http.HttpResponse;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Reports the status of pods as a kubelet would, but only when told to. Times lie in the past, so that no backoff delays a controller. */
+final class Kubelet {
+
+    /** Pods of this image run, but never become ready. */
+    static final String BROKEN = "broken";
+
+    static final String LONG_AGO = "2020-01-01T00:00:00Z";
+
+    private static final AtomicInteger ADDRESSES = new AtomicInteger();
+
+    private final Namespace namespace;
+
+    Kubelet(Namespace namespace) {
+        this.namespace = namespace;
+    }
+
+    /** Starts pending pods, makes running ones available, and removes terminating ones. Returns whether there were any. */
+    boolean sync() {
+        List<ObjectNode> pods =
+                namespace.snapshot().pods().stream().filter(Kubelet::needsSync).toList();
+        for (ObjectNode pod : pods) {
+            if (Json.isTerminating(pod)) {
+                remove(pod);
+            } else {
+                report(pod, !isBroken(pod), LONG_AGO);
+            }
+        }
+        return !pods.isEmpty();
+    }
+
+    private static boolean needsSync(JsonNode pod) {
+        if (Json.isTerminating(pod)) {
+            return pod.at("/metadata/deletionGracePeriodSeconds").asInt(0) > 0;
+        }
+        return isActive(pod)
+                && !(Json.text(pod, "/status/conditions/0/lastTransitionTime").equals(LONG_AGO)
+                        && Json.text(pod, "/status/conditions/0/status").equals(isBroken(pod) ? "False" : "True"));
+    }
+
+    static boolean isActive(JsonNode pod) {
+        return !Json.isTerminating(pod) && List.of("Pending", "Running").contains(Json.text(pod, "/status/phase"));
+    }
+
+    private static boolean isBroken(JsonNode pod) {
+        return Json.text(pod, "/spec/containers/0/image").startsWith(BROKEN);
+    }
+
+    void failReadinessProbe(JsonNode pod) {
+        report(pod, false, LONG_AGO);
+    }
+
+    /** The pod is ready, but not yet available if its owner has {@code minReadySeconds}. */
+    void passReadinessProbe(JsonNode pod) {
+        report(pod, true, Instant.now().truncatedTo(ChronoUnit.SECONDS).toString());
+    }
+
+    private void report(JsonNode pod, boolean ready, String since) {
+        if (!pod.path("spec").has("nodeName")) {
+            ObjectNode binding = Json.of(
+                    "{'metadata': {'name': '%s'}, 'target': {'name': '%s'}}", Json.name(pod), Snapshot.node(pod));
+            send("POST", pod, "/binding", binding);
+        }
+        ObjectNode status = status("Running", ready, since);
+        if (!pod.path("status").has("podIP")) {
+            // Only the controllers read this address, which is in the range for benchmarks. Nothing connects to it.
+            int number = ADDRESSES.incrementAndGet();
+            String address = "198.18.%d.%d".formatted(number / 250 % 250, number % 250 + 1);
+            status.setAll(Json.of("{'podIP': '%s', 'podIPs': [{'ip': '%s'}]}", address, address));
+        }
+        send("PATCH", pod, "/status", Json.of("{'status': %s}", status));
+    }
+
+    void exit(JsonNode pod, int code) {
+        ObjectNode status = status(code == 0 ? "Succeeded" : "Failed", false, LONG_AGO);
+        status.putArray("containerStatuses")
+                .add(Json.of(
+                        "{'name': 'app', 'image': 'app', 'imageID': '', 'ready': false, 'restartCount': 0,"
+                                + " 'state': {'terminated': {'exitCode': %d, 'finishedAt': '%s'}}}",
+                        code, LONG_AGO));
+        send("PATCH", pod, "/status", Json.of("{'status': %s}", status));
+    }
+
+    private void remove(JsonNode pod) {
+        if (pod.path("metadata").has("finalizers")) {
+            exit(pod, 143);
+        }
+        String uid = Json.text(pod, "/metadata/uid");
+        send("DELETE", pod, "", Json.of("{'gracePeriodSeconds': 0, 'preconditions': {'uid': '%s'}}", uid));
+    }
+
+    private static ObjectNode status(String phase, boolean ready, String since) {
+        return Json.of(
+                "{'phase': '%s', 'conditions': [{'type': 'Ready', 'status': '%s', 'lastTransitionTime': '%s'}]}",
+                phase, ready ? "True" : "False", since);
+    }
+
+    /** A controller may have deleted the pod meanwhile. */
+    private void send(String method, JsonNode pod, String subresource, ObjectNode body) {
+        HttpResponse<String> response = namespace.send(method, Kind.Pod, "/" + Json.name(pod) + subresource, body);
+        assertThat(response.code()).as(response.body()).isIn(200, 201, 404, 409);
+    }
+}

@@ -1,0 +1,276 @@
+package io.davit.e2e.controllers;
+
+import io.davit.e2e.controllers.Step.PodEvent;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Generates the life of one workload, and often of a Service for its pods, from a seed.
+ *
+ * <p>It avoids changes after which Kubernetes may choose between distinguishable pods at random, such as lowering only the parallelism of an Indexed Job.
+ */
+final class Sequence {
+
+    /** Of the workload and of the Service. */
+    static final String NAME = "web";
+
+    private static final List<Kind> WORKLOADS = List.of(Kind.Deployment, Kind.StatefulSet, Kind.DaemonSet, Kind.Job);
+    private static final int CHANGES = 8;
+    private static final int UNTIL_DONE = 12;
+
+    private final SplittableRandom random;
+    private final Kind kind;
+    private final boolean hasService;
+    private final boolean indexed;
+    private final boolean hasClaims;
+    private final List<ObjectNode> templates = new ArrayList<>();
+    private final List<Step> steps = new ArrayList<>();
+    private boolean paused;
+    private int historyLimit;
+
+    private Sequence(long seed) {
+        random = new SplittableRandom(seed);
+        kind = WORKLOADS.get(Math.floorMod(seed, WORKLOADS.size()));
+        hasService = oneIn(3);
+        indexed = oneIn(2);
+        hasClaims = oneIn(3);
+    }
+
+    static List<Step> of(long seed) {
+        return new Sequence(seed).generate();
+    }
+
+    /** Two pools of interchangeable nodes. The second is tainted. */
+    static List<ObjectNode> nodes() {
+        return List.of("a1", "a2", "a3", "b1", "b2").stream()
+                .map(name -> Json.of(
+                        "{'metadata': {'name': 'node-%s', 'labels': {'pool': '%s'}}, 'spec': {'taints': [%s]}}",
+                        name, name.charAt(0), name.startsWith("b") ? "{'key': 'b', 'effect': 'NoSchedule'}" : ""))
+                .toList();
+    }
+
+    private List<Step> generate() {
+        if (hasService) {
+            createService();
+        }
+        create(newTemplate());
+        steps.add(new Step.Sync(oneIn(4) ? 1 : UNTIL_DONE));
+        for (int i = 0; i < CHANGES; i++) {
+            change();
+        }
+        steps.add(new Step.Sync(UNTIL_DONE));
+        return List.copyOf(steps);
+    }
+
+    private void change() {
+        switch (random.nextInt(hasService ? 15 : 13)) {
+            case 0, 1 -> scale();
+            case 2, 3, 4 -> {
+                if (kind == Kind.Job) {
+                    onPod(pick(PodEvent.SUCCEEDS, PodEvent.SUCCEEDS, PodEvent.FAILS, PodEvent.FAILS_WITH_42));
+                } else {
+                    patch(Json.of("{'template': %s}", nextTemplate()));
+                }
+            }
+            case 5 -> patch(kind == Kind.Job ? togglePause() : strategy());
+            // Kubernetes deletes the ReplicaSet that it has just scaled up if a paused Deployment keeps no history.
+            case 6 ->
+                patch(kind == Kind.Job || (kind == Kind.Deployment && historyLimit > 0) ? togglePause() : strategy());
+            case 7, 8 -> onPod(pick(PodEvent.values()));
+            case 9, 10, 11 -> steps.add(new Step.Sync(pick(1, 1, 2, UNTIL_DONE)));
+            case 12 -> recreate();
+            default -> changeService();
+        }
+    }
+
+    private void create(ObjectNode template) {
+        paused = kind == Kind.Job && oneIn(6);
+        ObjectNode spec = kind == Kind.Job ? jobSpec() : strategy();
+        if (kind != Kind.Job) {
+            spec.setAll(
+                    Json.of("{'selector': {'matchLabels': {'app': 'web'}}, 'minReadySeconds': %d}", pick(0, 0, 3600)));
+            historyLimit = kind == Kind.DaemonSet ? 10 : pick(0, 1, 10);
+            spec.put("revisionHistoryLimit", historyLimit);
+        }
+        if (kind == Kind.Deployment) {
+            spec.put("replicas", random.nextInt(1, 5)).put("progressDeadlineSeconds", 7200);
+        } else if (kind == Kind.StatefulSet) {
+            spec.setAll(statefulSetSpec());
+        }
+        spec.set("template", template);
+        ObjectNode workload = Json.of("{'metadata': {'name': '%s'}, 'spec': %s}", NAME, spec);
+        if (kind == Kind.DaemonSet) {
+            // Kubernetes takes an adopted pod for up to date if its template generation happens to be the same.
+            workload.withObject("/metadata/annotations")
+                    .put("deprecated.daemonset.template.generation", Integer.toString(100 * steps.size() + 1));
+        }
+        steps.add(new Step.Request("POST", kind, workload));
+    }
+
+    private ObjectNode statefulSetSpec() {
+        ObjectNode spec = Json.of(
+                "{'serviceName': '%s', 'replicas': %d, 'podManagementPolicy': '%s'}",
+                NAME, random.nextInt(1, 4), pick("OrderedReady", "Parallel"));
+        if (hasClaims) {
+            spec.setAll(Json.of("""
+                    {'persistentVolumeClaimRetentionPolicy': {'whenDeleted': '%s', 'whenScaled': '%s'},
+                     'volumeClaimTemplates': [{'metadata': {'name': 'data'}, 'spec':
+                       {'storageClassName': '', 'accessModes': ['ReadWriteOnce'], 'resources': {'requests': {'storage': '1Gi'}}}}]}
+                    """, pick("Retain", "Delete"), pick("Retain", "Delete")));
+        }
+        return spec;
+    }
+
+    private ObjectNode jobSpec() {
+        ObjectNode spec = Json.of(
+                "{'parallelism': %d, 'backoffLimit': %d, 'suspend': %s}", random.nextInt(1, 4), pick(1, 3, 6), paused);
+        if (indexed || !oneIn(3)) {
+            spec.put("completions", random.nextInt(2, 6));
+        }
+        if (indexed) {
+            spec.put("completionMode", "Indexed");
+            if (oneIn(3)) {
+                spec.put("backoffLimitPerIndex", pick(0, 1)).put("maxFailedIndexes", 1);
+            }
+            if (oneIn(4)) {
+                spec.set("successPolicy", Json.of("{'rules': [{'succeededCount': 1, 'succeededIndexes': '0'}]}"));
+            }
+        }
+        if (oneIn(3)) {
+            String action = pick("Ignore", spec.has("backoffLimitPerIndex") ? "FailIndex" : "Count", "FailJob");
+            spec.set(
+                    "podFailurePolicy",
+                    Json.of(
+                            "{'rules': [{'action': '%s', 'onExitCodes': {'operator': 'In', 'values': [42]}}]}",
+                            action));
+        } else if (oneIn(3)) {
+            spec.put("podReplacementPolicy", "Failed");
+        }
+        return spec;
+    }
+
+    private void scale() {
+        int size = random.nextInt(0, 5);
+        switch (kind) {
+            case Job ->
+                patch(
+                        indexed
+                                ? Json.of("{'completions': %d, 'parallelism': %d}", size + 1, size + 1)
+                                : Json.of("{'parallelism': %d}", size));
+            case DaemonSet -> onPod(pick(PodEvent.values()));
+            default ->
+                patch(
+                        kind == Kind.StatefulSet && oneIn(4)
+                                ? Json.of("{'ordinals': {'start': %d}}", size % 3)
+                                : Json.of("{'replicas': %d}", size));
+        }
+    }
+
+    private ObjectNode togglePause() {
+        paused = !paused;
+        return Json.of("{'%s': %s}", kind == Kind.Job ? "suspend" : "paused", paused);
+    }
+
+    private ObjectNode strategy() {
+        String field = kind == Kind.Deployment ? "strategy" : "updateStrategy";
+        if (oneIn(4)) {
+            String type = kind == Kind.Deployment ? "Recreate" : "OnDelete";
+            return Json.of("{'%s': {'type': '%s', 'rollingUpdate': null}}", field, type);
+        }
+        String amount = pick("1", "1", "2", "'25%'", "'50%'");
+        String limits = "'maxSurge': %s, 'maxUnavailable': %s";
+        String rollingUpdate = kind == Kind.StatefulSet
+                ? "'partition': " + pick(0, 0, 1, 2)
+                : pick(
+                        limits.formatted(amount, 0),
+                        limits.formatted(0, amount),
+                        limits.formatted(amount, kind == Kind.Deployment ? 1 : 0));
+        return Json.of("{'%s': {'type': 'RollingUpdate', 'rollingUpdate': {%s}}}", field, rollingUpdate);
+    }
+
+    /** A new template, or a rollback. */
+    private ObjectNode nextTemplate() {
+        return kind != Kind.DaemonSet && oneIn(4) ? templates.get(random.nextInt(templates.size())) : newTemplate();
+    }
+
+    private ObjectNode newTemplate() {
+        String image = (!templates.isEmpty() && oneIn(4) ? Kubelet.BROKEN : "app") + ":" + templates.size();
+        String port = kind != Kind.DaemonSet && oneIn(3) ? "other" : "http";
+        String placement = kind == Kind.DaemonSet
+                ? "'nodeSelector': {'pool': '%s'}, 'tolerations': [%s]"
+                        .formatted(oneIn(5) ? "b" : "a", oneIn(5) ? "" : "{'key': 'b', 'operator': 'Exists'}")
+                : "'nodeName': 'node-a1'";
+        ObjectNode template = Json.of("""
+                {'metadata': {'labels': {'app': 'web'}},
+                 'spec': {'schedulerName': 'none', 'automountServiceAccountToken': false, 'restartPolicy': '%s', %s,
+                   'containers': [{'name': 'app', 'image': '%s', 'ports': [{'name': '%s', 'containerPort': 8080}]}]}}
+                """, kind == Kind.Job ? "Never" : "Always", placement, image, port);
+        templates.add(template);
+        return template;
+    }
+
+    private void recreate() {
+        String policy = pick("Background", "Foreground", "Orphan");
+        steps.add(new Step.Request("DELETE", kind, Json.of("{'propagationPolicy': '%s'}", policy)));
+        // While the name of one pod is taken, Kubernetes creates none with a higher ordinal.
+        if (policy.equals("Foreground") || oneIn(2) || (kind == Kind.StatefulSet && policy.equals("Background"))) {
+            steps.add(new Step.Sync(UNTIL_DONE));
+        }
+        create(oneIn(2) ? templates.getLast() : newTemplate());
+    }
+
+    private void createService() {
+        ObjectNode spec = Json.of("{'selector': {'app': 'web'}, 'ports': %s}", ports());
+        if (oneIn(3)) {
+            spec.put("clusterIP", "None");
+        }
+        steps.add(new Step.Request(
+                "POST", Kind.Service, Json.of("{'metadata': {'name': '%s'}, 'spec': %s}", NAME, spec)));
+    }
+
+    private String ports() {
+        String named = "{'name': 'a', 'port': 80, 'targetPort': 'http'}";
+        String numbered = "{'name': 'b', 'port': 81, 'targetPort': 9090}";
+        return "[" + pick(named, named, numbered, named + ", " + numbered) + "]";
+    }
+
+    private void changeService() {
+        if (oneIn(5)) {
+            String policy = pick("Background", "Foreground", "Orphan");
+            steps.add(new Step.Request("DELETE", Kind.Service, Json.of("{'propagationPolicy': '%s'}", policy)));
+            // Kubernetes stops updating the slices of a Service that finds an orphaned one.
+            steps.add(new Step.Request("DELETE", Kind.EndpointSlice, Json.of("{}")));
+            createService();
+            return;
+        }
+        ObjectNode patch = pick(
+                Json.of("{'spec': {'ports': %s}}", ports()),
+                Json.of("{'spec': {'publishNotReadyAddresses': %s}}", !oneIn(4)),
+                Json.of("{'spec': {'selector': %s}}", pick("{'app': 'web'}", "{'app': 'other'}", "null")),
+                Json.of("{'metadata': {'labels': {'tier': %s}}}", pick("'front'", "null")));
+        steps.add(new Step.Request("PATCH", Kind.Service, patch));
+    }
+
+    private void patch(ObjectNode spec) {
+        steps.add(new Step.Request("PATCH", kind, Json.of("{'spec': %s}", spec)));
+    }
+
+    private void onPod(PodEvent event) {
+        steps.add(new Step.OnPod(event, random.nextInt(60)));
+        if (kind == Kind.StatefulSet && event == PodEvent.LOSES_ITS_LABEL) {
+            // While the name of one pod is taken, Kubernetes does not manage those with higher ordinals.
+            steps.add(new Step.Request("DELETE", Kind.Pod, Json.of("{'gracePeriodSeconds': 0}")));
+        }
+    }
+
+    private boolean oneIn(int chances) {
+        return random.nextInt(chances) == 0;
+    }
+
+    @SafeVarargs
+    private <T> T pick(T... choices) {
+        return choices[random.nextInt(choices.length)];
+    }
+}

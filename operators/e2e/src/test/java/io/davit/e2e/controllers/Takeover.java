@@ -1,0 +1,88 @@
+package io.davit.e2e.controllers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.davit.e2e.Started;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Workloads that kube-controller-manager has rolled out on Davit's API server. Davit's controllers must take them over as they are.
+ *
+ * @param created the names, by UID, of the pods, ReplicaSets and ControllerRevisions
+ */
+record Takeover(Map<String, String> created) {
+
+    private static final String NAMESPACE = "takeover";
+    private static final List<Kind> WORKLOADS = List.of(Kind.Deployment, Kind.StatefulSet, Kind.DaemonSet);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+
+    /** Has fields that the two serialize differently: defaults, quantities, empty objects and escaped characters. */
+    private static final String WORKLOAD = """
+            {'metadata': {'name': '%1$s'}, 'spec': {'selector': {'matchLabels': {'app': '%1$s'}}, 'template': {
+              'metadata': {'labels': {'app': '%1$s'}, 'annotations': {'note': '<a> & b'}},
+              'spec': {'nodeName': 'node-a1', 'serviceAccountName': 'default', 'nodeSelector': {},
+                'volumes': [{'name': 'a', 'emptyDir': {}}, {'name': 'b', 'configMap': {'name': 'b'}}],
+                'containers': [{'name': 'app', 'image': 'app', 'args': [], 'resources': {'requests': {'cpu': 0.5, 'memory': '1.5Gi'}},
+                  'env': [{'name': 'A', 'value': ''}, {'name': 'B', 'valueFrom': {'fieldRef': {'fieldPath': 'spec.nodeName'}}}],
+                  'readinessProbe': {'httpGet': {'port': 8080}}}]}}}}
+            """;
+
+    /** Leaves the nodes and workloads in Davit's data directory. */
+    static Takeover prepare(ControlPlanes planes) throws IOException, InterruptedException {
+        try (Started _ = planes.startDavitWithoutWorkloadControllers();
+                Started _ = planes.startControllerManager();
+                ApiServer davit = new ApiServer(planes.davitKubeconfig())) {
+            Sequence.nodes().forEach(davit::createNode);
+            Namespace namespace = davit.createNamespace(NAMESPACE);
+            for (Kind kind : WORKLOADS) {
+                davit.require("POST", kind.path(NAMESPACE), Json.of(WORKLOAD, kind.plural()));
+            }
+            await().atMost(TIMEOUT).until(() -> namespace.list(Kind.Pod).size() == WORKLOADS.size());
+            new Kubelet(namespace).sync();
+            await().atMost(TIMEOUT).until(() -> isRolledOut(namespace, 1));
+            return new Takeover(dependents(namespace));
+        }
+    }
+
+    void verify(ApiServer davit) {
+        Namespace namespace = davit.namespace(NAMESPACE);
+        // The new generation shows when Davit's controllers have reconciled a workload.
+        for (Kind kind : WORKLOADS) {
+            davit.require(
+                    "PATCH",
+                    kind.path(NAMESPACE) + "/" + kind.plural(),
+                    Json.of("{'spec': {'revisionHistoryLimit': 5}}"));
+        }
+        await().atMost(TIMEOUT).untilAsserted(() -> {
+            assertThat(dependents(namespace)).isEqualTo(created);
+            assertThat(isRolledOut(namespace, 2)).isTrue();
+        });
+    }
+
+    private static boolean isRolledOut(Namespace namespace, int generation) {
+        return WORKLOADS.stream()
+                .allMatch(kind -> namespace.list(kind).stream()
+                        .map(workload -> workload.path("status"))
+                        .anyMatch(status -> status.path("observedGeneration").asInt(0) == generation
+                                && status.path(kind == Kind.DaemonSet ? "updatedNumberScheduled" : "updatedReplicas")
+                                                .asInt(0)
+                                        == 1
+                                && status.path(kind == Kind.DaemonSet ? "numberAvailable" : "availableReplicas")
+                                                .asInt(0)
+                                        == 1));
+    }
+
+    private static Map<String, String> dependents(Namespace namespace) {
+        return Stream.of(Kind.Pod, Kind.ReplicaSet, Kind.ControllerRevision)
+                .<ObjectNode>flatMap(kind -> namespace.list(kind).stream())
+                .filter(object -> !Json.isTerminating(object))
+                .collect(Collectors.toMap(object -> Json.text(object, "/metadata/uid"), Json::name));
+    }
+}
