@@ -115,11 +115,11 @@ spec:
                 type: string
             type: object
             x-kubernetes-validations:
-            - message: name a schedule or a snapshot to restore a lost cluster, or in etcd a cluster that has lost one member
+            - message: specify either schedule or snapshot to restore a lost cluster, or etcd to replace one lost member
               rule: 'has(self.etcd) != (has(self.schedule) || has(self.snapshot))'
-            - message: a cluster is restored into the claims of its members, each with claimName; with etcd, name one member
+            - message: every member needs a claimName to restore a cluster; with etcd, specify exactly one member
               rule: 'has(self.etcd) ? size(self.members) == 1 : self.members.all(m, has(m.claimName))'
-            - message: give each member a name of its own
+            - message: member names must be unique
               rule: 'self.members.all(m, self.members.exists_one(n, n.name == m.name))'
             - message: set toRevision or toTime, not both
               rule: '!has(self.toRevision) || !has(self.toTime)'

@@ -27,7 +27,7 @@
       > min by (namespace, backup) (min_over_time(davit_backup_missed_runs[1d]))
     labels: {severity: warning}
     annotations:
-      summary: Runs of the backup {{ $labels.namespace }}/{{ $labels.backup }} were due and did not start.
+      summary: Runs of the backup {{ $labels.namespace }}/{{ $labels.backup }} missed their scheduled start.
       description: The operator was not running, or an earlier run took too long.
   - alert: BackupShrinks
     expr: >-

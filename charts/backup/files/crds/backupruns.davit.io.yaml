@@ -51,7 +51,7 @@ spec:
             - backupRef
             type: object
             x-kubernetes-validations:
-            - message: name the Backup in backupRef.name
+            - message: backupRef.name is required
               rule: 'has(self.backupRef.name)'
           status:
             description: The observed state, written by the operator.

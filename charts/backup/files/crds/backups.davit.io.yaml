@@ -90,7 +90,7 @@ spec:
                     type: integer
                 type: object
                 x-kubernetes-validations:
-                - message: say for how many days, weeks, months or years one run is kept
+                - message: at least one of daily, weekly, monthly and yearly must be positive
                   rule: 'self.daily + self.weekly + self.monthly + self.yearly > 0'
               locationRef:
                 description: 'The BackupLocation in this namespace that stores the backups. Defaults to the operator''s default location.'
@@ -235,7 +235,7 @@ spec:
                       - name
                       type: object
                       x-kubernetes-validations:
-                      - message: 'say where it runs: in a pod that podSelector finds, or in one of its own with image'
+                      - message: specify exactly one of podSelector and image
                         rule: 'has(self.podSelector) != has(self.image)'
                     excludedResources:
                       description: The resources to exclude, in the same format as resources.
@@ -295,7 +295,7 @@ spec:
                       type: object
                   type: object
                   x-kubernetes-validations:
-                  - message: 'is either objects, a volume or a command: begin each with a dash of its own'
+                  - message: 'must select either objects, a volume or a command: use a separate list item for each'
                     rule: '!(has(self.volume) && has(self.command)) && (!has(self.volume) && !has(self.command) || !has(self.namespaces) && !self.cluster)'
                 maxItems: 100
                 minItems: 1
@@ -334,7 +334,7 @@ spec:
                 type: string
             type: object
             x-kubernetes-validations:
-            - message: 'say what to back up: a namespace in source, or anything in sources'
+            - message: specify what to back up in source or sources
               rule: 'has(self.source) || has(self.sources)'
           status:
             description: The observed state, written by the operator.

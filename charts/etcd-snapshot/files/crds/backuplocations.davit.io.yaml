@@ -67,7 +67,7 @@ spec:
                     type: object
                 type: object
                 x-kubernetes-validations:
-                - message: 'say where the key is: in a Secret or in a key management service'
+                - message: specify exactly one of secretRef and kms
                   rule: 'has(self.secretRef) != has(self.kms)'
               git:
                 description: Exports objects to a Git repository as plain YAML files. Secrets are omitted.
@@ -132,7 +132,7 @@ spec:
                 type: object
             type: object
             x-kubernetes-validations:
-            - message: 'say where copies go: directory, s3 or git'
+            - message: specify exactly one of directory, s3 and git
               rule: '[has(self.directory), has(self.s3), has(self.git)].filter(x, x).size() == 1'
             - message: a Git location cannot be read-only, because nothing is restored from it
               rule: '!has(self.git) || !has(self.readOnly) || !self.readOnly'

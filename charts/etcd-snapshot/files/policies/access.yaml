@@ -19,20 +19,20 @@ spec:
   # Checked at cluster scope: a namespaced role, such as a namespace admin's, is not enough.
   - expression: authorizer.group('davit.io').resource('etcdsnapshots').check('connect').allowed()
     message: >-
-      whoever has the operator connect to etcd, or restore its data, needs a ClusterRoleBinding to the verb connect for
+      connecting the operator to etcd, or restoring its data, requires a ClusterRoleBinding that grants the verb connect for
       etcdsnapshots.davit.io
     reason: Forbidden
   - expression: >-
       !has(object.spec.etcd) || !has(object.spec.etcd.secretRef)
       || authorizer.group('').resource('secrets').namespace(object.metadata.namespace).check('get').allowed()
-    message: 'spec.etcd.secretRef: whoever names a Secret must be allowed to get the secrets of its namespace'
+    message: 'spec.etcd.secretRef: referring to a Secret requires permission to get the secrets of its namespace'
     reason: Forbidden
   # The operator writes to PVCs through pods whose image the user can choose.
   - expression: >-
       !has(object.spec.members)
       || authorizer.group('').resource('pods').namespace(object.metadata.namespace).check('create').allowed()
       && authorizer.group('').resource('pods').subresource('exec').namespace(object.metadata.namespace).check('create').allowed()
-    message: 'spec.members: whoever restores into claims must be allowed to create pods and pods/exec in their namespace'
+    message: 'spec.members: restoring into PVCs requires permission to create pods and pods/exec in their namespace'
     reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1

@@ -17,20 +17,20 @@ spec:
     expression: oldObject == null || object.spec != oldObject.spec
   validations:
   - expression: authorizer.group('').resource('secrets').namespace(object.metadata.namespace).check('get').allowed()
-    message: whoever makes a BackupLocation must be allowed to get the secrets of its namespace, which it uses
+    message: creating or changing a BackupLocation requires permission to get the secrets of its namespace
     reason: Forbidden
   - expression: >-
       (!has(object.spec.s3) || has(object.spec.s3.secretRef))
       && (!has(object.spec.encryption) || !has(object.spec.encryption.kms))
       || authorizer.group('*').resource('*').check('*').allowed()
     message: >-
-      the operator's own credentials and key management are for those who have all rights in the cluster: name a Secret in
+      using the operator's own credentials or a KMS plugin requires all permissions in the cluster: specify a Secret in
       spec.s3.secretRef and spec.encryption.secretRef
     reason: Forbidden
   - expression: >-
       !has(object.spec.s3) || !has(object.spec.s3.endpoint) || object.spec.s3.endpoint.startsWith('https://')
       || authorizer.group('*').resource('*').check('*').allowed()
-    message: spec.s3.endpoint must begin with https://; other servers are for those who have all rights in the cluster
+    message: spec.s3.endpoint must begin with https://; other endpoints require all permissions in the cluster
     reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1

@@ -116,26 +116,26 @@ spec:
       !has(object.spec.source)
       || authorizer.group('').resource('secrets').namespace(object.spec.source).check('list').allowed()
     messageExpression: >-
-      'spec.source: whoever backs up a namespace must be allowed to list its secrets: ' + object.spec.source
+      'spec.source: backing up a namespace requires permission to list its secrets: ' + object.spec.source
     reason: Forbidden
   - expression: "!('objects' in variables.denied)"
-    message: 'spec.sources: whoever backs up namespaces must be allowed to list the secrets of each'
+    message: 'spec.sources: backing up namespaces requires permission to list the secrets of each'
     reason: Forbidden
   - expression: >-
       variables.sources.all(s, has(s.namespaces) && size(s.namespaces) > 0 || has(s.volume) || has(s.command)
       || has(s.cluster) && s.cluster)
       || authorizer.group('').resource('secrets').namespace(variables.home).check('list').allowed()
-    message: 'spec.sources: whoever backs up this namespace must be allowed to list its secrets'
+    message: 'spec.sources: backing up this namespace requires permission to list its secrets'
     reason: Forbidden
   - expression: >-
       variables.sources.all(s, !has(s.cluster) || !s.cluster) || variables.lists
-    message: 'spec.sources: whoever backs up the cluster must be allowed to list everything in it'
+    message: 'spec.sources: backing up the cluster requires permission to list everything in it'
     reason: Forbidden
   - expression: "!('volumes' in variables.denied)"
-    message: 'spec.sources: whoever backs up a volume must be allowed to create pods in its namespace'
+    message: 'spec.sources: backing up a volume requires permission to create pods in its namespace'
     reason: Forbidden
   - expression: "!('commands' in variables.denied)"
-    message: 'spec.sources: whoever runs a command must be allowed to create pods and pods/exec in its namespace'
+    message: 'spec.sources: running a command requires permission to create pods and pods/exec in its namespace'
     reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -241,20 +241,20 @@ spec:
   validations:
   - expression: variables.everything || size(variables.namespaces) > 0 && size(variables.checks) <= 24
     message: >-
-      spec.namespaces: name the namespaces to restore, at most 12, or 8 if the Namespace objects are updated; more, or all,
+      spec.namespaces: specify the namespaces to restore, at most 12, or 8 if the Namespace objects are updated; more, or all,
       require all permissions in the cluster
     reason: Forbidden
   - expression: "!('read' in variables.denied)"
-    message: 'spec.namespaces: whoever restores what was in a namespace must be allowed to list its secrets'
+    message: 'spec.namespaces: restoring from a namespace requires permission to list its secrets'
     reason: Forbidden
   - expression: "!('write' in variables.denied)"
     message: >-
-      spec.namespaces: whoever restores into a namespace must have all rights there, since a copy may have any roles and
+      spec.namespaces: restoring into a namespace requires all permissions there, because a backup can contain any roles and
       rolebindings there
     reason: Forbidden
   - expression: "!('update' in variables.denied)"
     message: >-
-      spec.conflictPolicies: add {namespaces: Skip}, since whoever restores the labels of a namespace must be allowed to update it
+      spec.conflictPolicies: add {namespaces: Skip}, because restoring the labels of a namespace requires permission to update it
     reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1

@@ -36,7 +36,7 @@ public class Backup extends CustomResource<Backup.Spec, Backup.Status> implement
 
     @ValidationRule(
             value = "has(self.source) || has(self.sources)",
-            message = "say what to back up: a namespace in source, or anything in sources")
+            message = "specify what to back up in source or sources")
     public record Spec(
             @PrinterColumn
             @JsonPropertyDescription("The namespace to back up. Shorthand for an entry in sources with that namespace.")
@@ -124,7 +124,7 @@ public class Backup extends CustomResource<Backup.Spec, Backup.Status> implement
     /** Grandfather-father-son retention: the number of days, weeks, months and years for which one run is kept. */
     @ValidationRule(
             value = "self.daily + self.weekly + self.monthly + self.yearly > 0",
-            message = "say for how many days, weeks, months or years one run is kept")
+            message = "at least one of daily, weekly, monthly and yearly must be positive")
     public record Gfs(
             @Default("0") @PositiveOrZero @JsonPropertyDescription("The number of days for which one run is kept.")
             int daily,
@@ -146,7 +146,7 @@ public class Backup extends CustomResource<Backup.Spec, Backup.Status> implement
     @ValidationRule(
             value = "!(has(self.volume) && has(self.command))"
                     + " && (!has(self.volume) && !has(self.command) || !has(self.namespaces) && !self.cluster)",
-            message = "is either objects, a volume or a command: begin each with a dash of its own")
+            message = "must select either objects, a volume or a command: use a separate list item for each")
     public record Source(
             @JsonPropertyDescription("The namespaces to back up, including the Namespace objects. Defaults to the"
                     + " Backup's namespace, unless cluster is true.")
@@ -195,7 +195,7 @@ public class Backup extends CustomResource<Backup.Spec, Backup.Status> implement
     /** A pair of dump and restore commands that run in an existing pod or a temporary one. */
     @ValidationRule(
             value = "has(self.podSelector) != has(self.image)",
-            message = "say where it runs: in a pod that podSelector finds, or in one of its own with image")
+            message = "specify exactly one of podSelector and image")
     public record Command(
             @NotBlank
             @Pattern(regexp = "[^/]+")

@@ -20,7 +20,7 @@ public class BackupLocation extends CustomResource<BackupLocation.Spec, BackupLo
 
     @ValidationRule(
             value = "[has(self.directory), has(self.s3), has(self.git)].filter(x, x).size() == 1",
-            message = "say where copies go: directory, s3 or git")
+            message = "specify exactly one of directory, s3 and git")
     @ValidationRule(
             value = "!has(self.git) || !has(self.readOnly) || !self.readOnly",
             message = "a Git location cannot be read-only, because nothing is restored from it")
@@ -117,7 +117,7 @@ public class BackupLocation extends CustomResource<BackupLocation.Spec, BackupLo
 
     @ValidationRule(
             value = "has(self.secretRef) != has(self.kms)",
-            message = "say where the key is: in a Secret or in a key management service")
+            message = "specify exactly one of secretRef and kms")
     public record Encryption(
             @JsonPropertyDescription("A Secret in this namespace that contains either key (32 random bytes) or"
                     + " password (at least 12 characters). Mutually exclusive with kms.")

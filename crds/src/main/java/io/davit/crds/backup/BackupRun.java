@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 @Version("v1")
 public class BackupRun extends CustomResource<BackupRun.Spec, BackupRun.Status> implements Namespaced {
 
-    @ValidationRule(value = "has(self.backupRef.name)", message = "name the Backup in backupRef.name")
+    @ValidationRule(value = "has(self.backupRef.name)", message = "backupRef.name is required")
     public record Spec(
             @NotNull @JsonPropertyDescription("The Backup in this namespace that this run belongs to.")
             LocalObjectReference backupRef,

@@ -29,14 +29,13 @@ public class EtcdRestore extends CustomResource<EtcdRestore.Spec, EtcdRestore.St
     @ValidationRule(
             value = "has(self.etcd) != (has(self.schedule) || has(self.snapshot))",
             message =
-                    "name a schedule or a snapshot to restore a lost cluster, or in etcd a cluster that has lost one member")
+                    "specify either schedule or snapshot to restore a lost cluster, or etcd to replace one lost member")
     @ValidationRule(
             value = "has(self.etcd) ? size(self.members) == 1 : self.members.all(m, has(m.claimName))",
-            message =
-                    "a cluster is restored into the claims of its members, each with claimName; with etcd, name one member")
+            message = "every member needs a claimName to restore a cluster; with etcd, specify exactly one member")
     @ValidationRule(
             value = "self.members.all(m, self.members.exists_one(n, n.name == m.name))",
-            message = "give each member a name of its own")
+            message = "member names must be unique")
     @ValidationRule(
             value = "!has(self.toRevision) || !has(self.toTime)",
             message = "set toRevision or toTime, not both")

@@ -81,18 +81,18 @@ final class BackupMeters {
         RESULTS.forEach(result -> runs(tags, result));
         gauge(
                 "verified.age",
-                "Time since the newest verified run was started",
+                "Time since the newest verified run started",
                 tags,
                 shown,
                 seen -> Duration.between(seen.verified(), clock.instant()).toSeconds());
         gauge(
                 "interval",
-                "Time between two runs",
+                "Interval between scheduled runs",
                 tags,
                 shown,
                 seen -> seen.interval() == null ? Double.NaN : seen.interval().toSeconds());
         Gauge.builder(NAME + "missed.runs", shown, each -> value(each, Seen::missed))
-                .description("Runs that were due and did not start in time")
+                .description("Scheduled runs that missed their start deadline")
                 .tags(tags)
                 .register(registry);
         return shown;
@@ -118,14 +118,14 @@ final class BackupMeters {
         runs(tags, result(status)).increment();
         if (status.startTime() != null && status.completionTime() != null) {
             Timer.builder(NAME + "run.duration")
-                    .description("Time that runs take")
+                    .description("Duration of backup runs")
                     .tags(tags)
                     .register(registry)
                     .record(Duration.between(status.startTime(), status.completionTime()));
         }
         if (status.bytes() != null && status.storedBytes() != null) {
             DistributionSummary.builder(NAME + "run.size.bytes")
-                    .description("Size of what a run copied")
+                    .description("Size of the data that a run backed up")
                     .tags(tags)
                     .register(registry)
                     .record(status.bytes());
@@ -139,7 +139,7 @@ final class BackupMeters {
 
     private Counter runs(Tags tags, String result) {
         return Counter.builder(NAME + "runs")
-                .description("Runs that have ended, by result")
+                .description("Finished runs, by result")
                 .tags(tags.and("result", result))
                 .register(registry);
     }

@@ -83,7 +83,7 @@ public record BackupOperators(BackupPlans backups, BackupRuns runs, Restores res
         Housekeeping housekeeping = new Housekeeping(api, locations, git, garbage, clock);
         BackupMeters meters = new BackupMeters(registry, clock);
         Gauge.builder("davit.backup.operator", () -> 1)
-                .description("Is there where the backup operator runs")
+                .description("Always 1 while the backup operator is running")
                 .register(registry);
         return new BackupOperators(
                 new BackupPlans(housekeeping, meters),

@@ -63,7 +63,7 @@ record ClusterCopier(KubernetesClient client, ApiClient api, Clock clock, DataMo
         try {
             new Pods(client, owner).deleteLeftovers();
         } catch (KubernetesClientException e) {
-            LOG.warn("Leftover pods of {} were not deleted: {}", owner, Trouble.describe(e));
+            LOG.warn("Could not delete the leftover pods of {}: {}", owner, Trouble.describe(e));
         }
     }
 }

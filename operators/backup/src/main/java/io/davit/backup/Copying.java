@@ -45,7 +45,7 @@ import org.slf4j.LoggerFactory;
 final class Copying {
 
     private static final Logger LOG = LoggerFactory.getLogger(Copying.class);
-    private static final String QUEUED = "waits for other runs";
+    private static final String QUEUED = "waiting for other runs";
     private static final Kind<Backup> BACKUPS = Kind.of(Backup.class);
     private static final Kind<BackupRun> RUNS = Kind.of(BackupRun.class);
 
@@ -148,7 +148,10 @@ final class Copying {
                 }
             }
         } catch (RuntimeException e) {
-            LOG.debug("Nothing new of BackupRun {}", run.getMetadata().getName(), e);
+            LOG.debug(
+                    "Could not refresh the status of BackupRun {}",
+                    run.getMetadata().getName(),
+                    e);
         }
         return run.getStatus();
     }
@@ -179,7 +182,7 @@ final class Copying {
                                     && !RunStatus.hasEnded(other))
                     .forEach(other -> {
                         LOG.info(
-                                "BackupRun {} takes the place of {}",
+                                "BackupRun {} replaces {}",
                                 run.getMetadata().getName(),
                                 other.getMetadata().getName());
                         api.delete(other);
@@ -212,7 +215,7 @@ final class Copying {
                     .orElseGet(() -> capture(repository, run, backup, id, progress));
             settleSnapshots(backup, id, Optional.of(copy));
             if (copy.verification().isEmpty()) {
-                progress.accept(RunStatus.of("restores the copy for a test", copy));
+                progress.accept(RunStatus.of("verifying the backup", copy));
                 copy = verified(backup, copy, progress);
             }
             tidy(backup, repository);
@@ -242,7 +245,7 @@ final class Copying {
     private Run write(BackupRun run, Backup backup, RunWriter writer, Consumer<BackupRun.Status> progress) {
         Instant started = clock.instant();
         try (writer) {
-            progress.accept(RunStatus.of("copies", started, writer));
+            progress.accept(RunStatus.of("backing up", started, writer));
             settleSnapshots(backup, id(run), Optional.empty()); // earlier attempts can no longer commit the run
             Captured captured =
                     copier.capture(backup, writer, doing -> progress.accept(RunStatus.of(doing, started, writer)));
@@ -278,14 +281,14 @@ final class Copying {
         try (Repository repository = locations.open(backup)) {
             Verification result = test(repository, copy);
             if (!result.passed()) {
-                progress.accept(RunStatus.of("restores earlier copies for a test, since this one failed", copy));
+                progress.accept(RunStatus.of("verifying earlier backups, because this one failed verification", copy));
                 testOthers(repository, copy);
             }
             repository.add(copy.id(), result);
             return repository
                     .run(copy.id())
                     .orElseThrow(() -> new RepositoryException(
-                            Reason.Missing, "the copy " + copy.id() + " was deleted while it was tested"));
+                            Reason.Missing, "backup " + copy.id() + " was deleted during verification"));
         }
     }
 
@@ -313,7 +316,7 @@ final class Copying {
                     if (e.reason() != Reason.Missing) {
                         throw e;
                     }
-                    LOG.debug("The copy {} was deleted meanwhile", copy.id());
+                    LOG.debug("Backup {} was deleted concurrently", copy.id());
                 }
             }
         }
@@ -325,7 +328,7 @@ final class Copying {
             housekeeping.tidy(backup, repository);
         } catch (RuntimeException e) {
             LOG.warn(
-                    "Old copies of {} were not deleted: {}",
+                    "Could not delete the expired backups of {}: {}",
                     backup.getMetadata().getName(),
                     Trouble.describe(e));
         }

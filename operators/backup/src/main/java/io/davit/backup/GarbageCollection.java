@@ -54,7 +54,7 @@ final class GarbageCollection {
                 ? acquire(home, "davit-backup")
                 : acquire(backup.getMetadata().getNamespace(), "davit-backup-" + location.getName());
         if (isDue) {
-            LOG.info("Collected the garbage of a location: {}", repository.collectGarbage());
+            LOG.info("Garbage-collected a backup location: {}", repository.collectGarbage());
         }
     }
 

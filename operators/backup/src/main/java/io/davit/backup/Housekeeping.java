@@ -95,7 +95,7 @@ final class Housekeeping {
             runs.stream().filter(run -> RunFacts.isOf(copy, run)).forEach(api::delete);
             Capture.release(api, copy);
             repository.delete(copy.id());
-            LOG.info("Deleted the copy {}, which Backup {}/{} no longer keeps", copy.id(), namespace, name);
+            LOG.info("Deleted expired run {} of Backup {}/{}", copy.id(), namespace, name);
         }
         OldRunsWithoutCopy.of(runs, now).forEach(api::delete);
         garbage.collect(backup, repository);

@@ -149,7 +149,7 @@ final class Restoring {
                     .orElseGet(() -> newest(repository, series(restore), warnings::add));
             Restore.Status started = keeping(
                     before,
-                    new Restore.Status("reads the copy", id.name(), null, null, null, null, null, null)
+                    new Restore.Status("reading the backup", id.name(), null, null, null, null, null, null)
                             .withWarnings(warnings));
             listener.accept(started);
             try (RunReader reader = repository.read(id)) {
@@ -177,7 +177,7 @@ final class Restoring {
                 .newestVerified(series, warnings)
                 .orElseThrow(() -> new RepositoryException(
                         Reason.Missing,
-                        "the location has no verified copy of Backup %s; spec.run can name another one"
+                        "the location has no verified run of Backup %s; set spec.run to restore an unverified one"
                                 .formatted(series)))
                 .id();
     }

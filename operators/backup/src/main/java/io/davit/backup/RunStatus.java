@@ -81,8 +81,8 @@ final class RunStatus {
                 .map(test -> test.passed()
                         ? "verified"
                                 + (test.unrestorable() == 0 ? "" : ", %d unrestorable".formatted(test.unrestorable()))
-                        : "not as it was: " + test.message())
-                .orElse("written as files, which have no test");
+                        : "verification failed: " + test.message())
+                .orElse("exported to Git, not verified");
     }
 
     private static String fileWarnings(Run copy) {
@@ -121,10 +121,10 @@ final class RunStatus {
         }
         BackupRun.Verification test = status == null ? null : status.verification();
         if (test == null && status != null && status.completionTime() != null) {
-            return condition("Unknown", "Files", "Files in Git have no test");
+            return condition("Unknown", "Files", "Git exports are not verified");
         }
         if (test == null) {
-            return condition("Unknown", "Progressing", "The copy was not restored for a test yet");
+            return condition("Unknown", "Progressing", "The backup has not been verified yet");
         }
         boolean partial = status != null && status.unrestorable() != null;
         boolean missing = status != null && status.missing() != null;

@@ -35,7 +35,7 @@ final class Schedules {
         } catch (IllegalArgumentException | DateTimeException e) {
             throw new Stalled(
                     "InvalidSchedule",
-                    "spec.schedule: '%s' is no cron expression such as '0 3 * * *': %s"
+                    "spec.schedule: '%s' is not a cron expression such as '0 3 * * *': %s"
                             .formatted(text, e.getMessage()));
         }
     }
@@ -46,7 +46,7 @@ final class Schedules {
             return name == null ? ZoneOffset.UTC : TimeZones.ofNameOrOffset(name);
         } catch (DateTimeException e) {
             throw new Stalled(
-                    "InvalidTimeZone", "spec.timeZone: '%s' is no time zone such as Europe/Berlin".formatted(name));
+                    "InvalidTimeZone", "spec.timeZone: '%s' is not a time zone such as Europe/Berlin".formatted(name));
         }
     }
 

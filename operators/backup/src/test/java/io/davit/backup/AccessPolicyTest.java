@@ -121,7 +121,7 @@ class AccessPolicyTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', nullValues = "-", textBlock = """
             Backup         | {source: a}                                                             | -
-            Backup         | {source: b}                                                             | allowed to list its secrets: b
+            Backup         | {source: b}                                                             | permission to list its secrets: b
             Backup         | {sources: [{volume: {claimName: a}}, {volume: {claimName: b}}, {volume: {claimName: c}}]} | -
             Backup         | {sources: [{command: {name: a, image: a, dump: [a]}}, {command: {name: b, image: b, dump: [b]}}]} | -
             Backup         | {sources: [{namespaces: [a]}]}                                          | -
@@ -132,9 +132,9 @@ class AccessPolicyTest {
             Backup         | {sources: [{volume: {claimName: data, namespace: b}}]}                  | create pods in its namespace
             Backup         | {sources: [{command: {name: db, image: db, namespace: b, dump: [env]}}]} | create pods and pods/exec
             Restore        | {backup: nightly, namespaces: [a]}                                      | -
-            Restore        | {backup: nightly}                                                       | name the namespaces
+            Restore        | {backup: nightly}                                                       | specify the namespaces
             Restore        | {backup: b/nightly, namespaces: [b], namespaceMapping: {b: a}}          | list its secrets
-            Restore        | {backup: nightly, namespaces: [a], namespaceMapping: {a: b}}            | all rights there
+            Restore        | {backup: nightly, namespaces: [a], namespaceMapping: {a: b}}            | all permissions there
             Restore        | {backup: nightly, namespaces: [a, b, c]}                                | list its secrets
             Restore        | {backup: nightly, namespaces: [a], conflictPolicy: Update}              | {namespaces: Skip}
             Restore        | {backup: n, namespaces: [a], conflictPolicy: Update, conflictPolicies: {namespaces: Skip}} | -
@@ -187,7 +187,7 @@ class AccessPolicyTest {
         for (int i = 0; i < 12; i++) {
             List<String> namespaces = new ArrayList<>(names(12));
             assertThat(refusal(alice, "Restore", spec.formatted(namespaces, namespaces.get(i) + ": b")))
-                    .contains("all rights there");
+                    .contains("all permissions there");
             namespaces.set(i, "b");
             assertThat(refusal(alice, "Restore", spec.formatted(namespaces, "b: a")))
                     .contains("list its secrets");
@@ -199,7 +199,7 @@ class AccessPolicyTest {
     void refusesToRestoreForWhoeverHasOnlySomeRights() {
         try (KubernetesClient dora = server.client("dora")) {
             assertThat(refusal(dora, "Restore", "{backup: nightly, namespaces: [a]}"))
-                    .contains("all rights there");
+                    .contains("all permissions there");
         }
     }
 

@@ -306,7 +306,7 @@ class CrashTest {
                     "copy: in progress",
                     "this is attempt 2 of 3",
                     "this is attempt 3 of 3",
-                    "failed: the operator stopped 3 times during this work (last step: copies the volume data)")) {
+                    "failed: the operator stopped 3 times during this operation (last step: copies the volume data)")) {
                 try (OperatorCluster operator = operator(
                         own,
                         endless,

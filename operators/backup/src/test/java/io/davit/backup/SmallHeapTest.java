@@ -69,7 +69,7 @@ final class SmallHeapTest {
                 process.destroyForcibly();
             }
             assertThat(Files.readString(log))
-                    .containsPattern("(?m)^6[0-9] objects are restored as they were$")
+                    .containsPattern("(?m)^6[0-9] objects were restored unchanged$")
                     .containsPattern("restored (6[0-9]) of \\1 objects");
         }
     }

@@ -78,7 +78,7 @@ class UnavailableResourceTest {
 
             // The webhook recovers while the restore runs, as it does when it is part of the backup.
             status = restoration.restore(restore(false), complete, step -> {
-                if (String.valueOf(step.progress()).startsWith("tries")) {
+                if (String.valueOf(step.progress()).startsWith("retrying")) {
                     client.resource(CRD.formatted("{strategy: None}")).serverSideApply();
                 }
             });

@@ -218,7 +218,7 @@ class VolumeFilesTest {
 
         assertThatThrownBy(() -> backUp(volume()))
                 .isInstanceOf(BackupException.class)
-                .hasMessageContainingAll("exceeded quota: one", "Make room for one more pod");
+                .hasMessageContainingAll("exceeded quota: one", "Allow one more pod");
     }
 
     @Test

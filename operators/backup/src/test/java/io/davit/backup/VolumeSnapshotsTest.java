@@ -134,7 +134,7 @@ class VolumeSnapshotsTest {
             CompletableFuture<Void> first = CompletableFuture.runAsync(() -> serve(api));
             Backup incomplete = Backups.of(Backups.volume("shop", "files"), Backups.volume("shop", "none"));
             assertThatThrownBy(() -> capture.copy(incomplete, new MemoryRun(), any -> {}))
-                    .hasMessageContaining("there is no PersistentVolumeClaim shop/none");
+                    .hasMessageContaining("PersistentVolumeClaim shop/none does not exist");
             first.join();
             assertThat(read(api, GROUP + "/volumesnapshotcontents").path("items"))
                     .isEmpty();
@@ -186,7 +186,7 @@ class VolumeSnapshotsTest {
             assertThat(restoration.restore(into("third"), run, any -> {}).changes())
                     .filteredOn(change -> change.action().equals("Failed"))
                     .singleElement()
-                    .satisfies(change -> assertThat(change.detail()).contains("does not know its snapshot"));
+                    .satisfies(change -> assertThat(change.detail()).contains("its volume snapshot is not registered"));
             Capture.release(api, run.run());
             send(api, "PATCH", GROUP + "/volumesnapshotcontents/made", MERGE, """
                     {"metadata":{"labels":{"davit.io/backup-snapshot":"shop"}}}""");

@@ -47,7 +47,7 @@ final class Clusters {
                         : Reason.Unavailable,
                 problems.stream()
                         .map(EtcdException::getMessage)
-                        .collect(Collectors.joining("; ", "no member can be used: ", ""))));
+                        .collect(Collectors.joining("; ", "no etcd member is available: ", ""))));
     }
 
     private static boolean catchesUp(Member member, List<EtcdException> problems) {

@@ -56,7 +56,7 @@ public final class EtcdMaintenances {
                     .run();
             refuseFull(maintenance, result);
             return new EtcdMaintenance.Status(
-                    "is well",
+                    "healthy",
                     result.members().stream().map(EtcdMaintenances::tell).toList(),
                     result.defragmented() == 0 ? last : clock.instant().truncatedTo(ChronoUnit.SECONDS));
         } catch (EtcdException e) {

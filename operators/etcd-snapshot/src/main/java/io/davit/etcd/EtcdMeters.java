@@ -35,7 +35,7 @@ final class EtcdMeters {
         this.registry = registry;
         this.clock = clock;
         Gauge.builder(NAME + "snapshot.operator", () -> 1)
-                .description("Is there where the etcd snapshot operator runs")
+                .description("Always 1 while the etcd snapshot operator is running")
                 .register(registry);
     }
 
@@ -75,11 +75,11 @@ final class EtcdMeters {
         Tags tags = tags(key.namespace(), key.name());
         // From the start: Prometheus sees no increase in a counter that begins at 1.
         RESULTS.forEach(result -> snapshots(tags, result));
-        age("verified.age", "Time since the newest verified snapshot was started", tags, shown, each -> each.verified);
-        age("due.age", "Time since a snapshot was due last", tags, shown, each -> each.due);
+        age("verified.age", "Time since the newest verified snapshot started", tags, shown, each -> each.verified);
+        age("due.age", "Time since a snapshot was last due", tags, shown, each -> each.due);
         age(
                 "changes.age",
-                "Time since all changes were known to be kept: what is newer would be lost",
+                "Time since all etcd changes were last known to be recorded; newer changes would be lost",
                 tags,
                 shown,
                 each -> each.followed);
@@ -107,7 +107,7 @@ final class EtcdMeters {
         snapshots(tags, result(status)).increment();
         if (status.startTime() != null && status.completionTime() != null) {
             Timer.builder(NAME + "snapshot.duration")
-                    .description("Time that snapshots take")
+                    .description("Duration of snapshots")
                     .tags(tags)
                     .register(registry)
                     .record(Duration.between(status.startTime(), status.completionTime()));
@@ -116,7 +116,7 @@ final class EtcdMeters {
 
     private Counter snapshots(Tags tags, String result) {
         return Counter.builder(NAME + "snapshots")
-                .description("Snapshots that have ended, by result")
+                .description("Finished snapshots, by result")
                 .tags(tags.and("result", result))
                 .register(registry);
     }

@@ -103,7 +103,7 @@ public final class EtcdSnapshotSchedules {
             throws InterruptedException {
         return keepsChanges(schedule)
                 ? following.follow(schedule, settings, progress::report)
-                : new Followed(null, null, "only snapshots are kept");
+                : new Followed(null, null, "change recording is disabled");
     }
 
     /** Snapshots stay when their schedule is deleted, as the copies do. */
@@ -264,7 +264,8 @@ public final class EtcdSnapshotSchedules {
         } catch (IllegalArgumentException | DateTimeException e) {
             throw new Stalled(
                     "InvalidSchedule",
-                    "spec.schedule and spec.timeZone must be such as '0 * * * *' and Europe/Berlin: " + e.getMessage());
+                    "spec.schedule must be a cron expression such as '0 * * * *', and spec.timeZone a time zone such as "
+                            + "Europe/Berlin: " + e.getMessage());
         }
     }
 

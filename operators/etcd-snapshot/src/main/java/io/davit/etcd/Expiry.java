@@ -75,7 +75,7 @@ final class Expiry {
                                 .equals(snapshot.getMetadata().getUid()))
                         .forEach(api::delete);
                 SnapshotCopies.delete(repository, copy);
-                LOG.info("Deleted the copy {}, which its schedule no longer keeps", copy.id());
+                LOG.info("Deleted expired snapshot {}", copy.id());
             }
             if (!expired.isEmpty()) {
                 repository.collectGarbage();

@@ -89,7 +89,7 @@ final class Following {
                     .filter(Run::isVerified)
                     .findFirst();
             if (newest.isEmpty()) {
-                return needsSnapshot(null, "there is no verified snapshot to go on from");
+                return needsSnapshot(null, "change recording needs a verified snapshot");
             }
             SnapshotFacts snapshot = SnapshotFacts.of(newest.get());
             Chain chain = SnapshotCopies.chain(repository, newest.get());
@@ -99,7 +99,7 @@ final class Following {
                         ? follow(schedule, settings, member, chain, snapshot.revision(), progress)
                         : needsSnapshot(
                                 snapshot.revision(),
-                                "etcd at %s is another cluster than that of the last snapshot"
+                                "etcd at %s has a different cluster ID than the last snapshot"
                                         .formatted(member.endpoint()));
             }
         } catch (EtcdException | RepositoryException | BackupException e) {
@@ -118,7 +118,7 @@ final class Following {
             Consumer<Followed> progress)
             throws InterruptedException {
         if (chain.isClosed()) {
-            return needsSnapshot(snapshot, "etcd has another history since the last snapshot");
+            return needsSnapshot(snapshot, "etcd's history has diverged since the last snapshot");
         }
         long end = chain.end().orElse(0L);
         String lost = "";
@@ -160,7 +160,7 @@ final class Following {
         while (true) {
             recorder.goOn();
             meters.followed(schedule);
-            Followed now = new Followed(recorder.written(), null, "every change is kept within seconds");
+            Followed now = new Followed(recorder.written(), null, "every change is recorded within seconds");
             if (System.nanoTime() - told >= NEWS.toNanos()) {
                 told = System.nanoTime();
                 progress.accept(now);
@@ -171,8 +171,7 @@ final class Following {
             if (!clock.instant().isBefore(looked.plus(LOOK))) {
                 looked = clock.instant();
                 if (chain.isClosed()) {
-                    return needsSnapshot(
-                            recorder.written(), "the changes that were kept do not lead to the last snapshot");
+                    return needsSnapshot(recorder.written(), "the recorded changes do not match the last snapshot");
                 }
             }
         }

@@ -75,7 +75,7 @@ final class MemberVolume implements AutoCloseable {
         pods.using(namespace, claim).filter(user -> !Pods.isOwn(user)).ifPresent(user -> {
             throw new Waiting(
                     "InUse",
-                    "pod %s/%s uses claim %s: stop etcd first, such as with kubectl scale --replicas=0"
+                    "pod %s/%s uses PVC %s: stop etcd first, for example with kubectl scale --replicas=0"
                             .formatted(namespace, user.getMetadata().getName(), claim));
         });
         String image = restore.getSpec().image();
@@ -97,7 +97,7 @@ final class MemberVolume implements AutoCloseable {
         if (!found.isBlank() && !overwrite) {
             throw new EtcdException(
                     Reason.NotEmpty,
-                    "claim %s has the data of a member in %s: move them away, take another claim, or set spec.overwrite"
+                    "PVC %s already contains etcd data in %s: move it, use another PVC, or set spec.overwrite"
                             .formatted(claim, directory));
         }
     }

@@ -66,7 +66,7 @@ final class Rebuilding {
             List<String> done = new ArrayList<>(members(before));
             for (EtcdRestore.Member member : spec.members()) {
                 if (!done.contains(member.name())) {
-                    progress.accept(status("restores member " + member.name(), point, done));
+                    progress.accept(status("restoring member " + member.name(), point, done));
                     restore(restore, member, point, cluster, copies);
                     done.add(member.name());
                 }

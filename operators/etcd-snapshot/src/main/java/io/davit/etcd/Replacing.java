@@ -50,7 +50,7 @@ final class Replacing {
                     .filter(member -> member.name().equals(wanted.name()))
                     .findFirst();
             if (old.isPresent() && answers(restore, old.get())) {
-                return wanted.name() + " answers, and has a vote";
+                return wanted.name() + " is already a responding voting member";
             }
             // The lost member stays until then: it may come back.
             if (members.stream()
@@ -85,15 +85,16 @@ final class Replacing {
             throw notStarted(wanted);
         }
         if (!others.promote(learner)) {
-            throw new Waiting("CatchingUp", wanted.name() + " gets its data from the others").retryAfter(SOON);
+            throw new Waiting("CatchingUp", wanted.name() + " is catching up as a learner").retryAfter(SOON);
         }
-        return wanted.name() + " has all data, and a vote";
+        return wanted.name() + " has caught up and is a voting member";
     }
 
     private static Waiting otherLearner() {
         return new Waiting(
                         "OtherLearner",
-                        "etcd takes one new member at a time, and another one has no vote yet: if it is not to start, take it out with etcdctl member remove")
+                        "etcd allows one learner at a time, and already has another: start that member, or remove it with "
+                                + "etcdctl member remove")
                 .retryAfter(SOON);
     }
 

@@ -27,8 +27,8 @@ final class SnapshotStatus {
         SnapshotFacts facts = SnapshotFacts.of(copy);
         Optional<Verification> test = copy.verification();
         return new Status(
-                test.map(result -> result.passed() ? "verified" : "not good: " + result.message())
-                        .orElse("restores the snapshot for a test"),
+                test.map(result -> result.passed() ? "verified" : "verification failed: " + result.message())
+                        .orElse("verifying the snapshot"),
                 copy.started().truncatedTo(ChronoUnit.SECONDS),
                 test.map(result -> result.time().truncatedTo(ChronoUnit.SECONDS))
                         .orElse(null),
@@ -48,7 +48,7 @@ final class SnapshotStatus {
     /** Of a snapshot that was complete, and whose copy somebody has deleted. */
     static Status lost(Status before, Instant now, String message) {
         return new Status(
-                "not good: " + message,
+                "verification failed: " + message,
                 before.startTime(),
                 before.completionTime(),
                 before.revision(),
@@ -99,7 +99,7 @@ final class SnapshotStatus {
         }
         BackupRun.Verification test = status == null ? null : status.verification();
         if (test == null) {
-            return condition("Unknown", "Progressing", "The snapshot was not restored for a test yet");
+            return condition("Unknown", "Progressing", "The snapshot has not been verified yet");
         }
         return condition(test.passed() ? "True" : "False", test.passed() ? "Restored" : "Different", test.message());
     }

@@ -1,7 +1,5 @@
 package io.davit.etcd;
 
-import io.davit.repository.error.RepositoryException;
-import io.davit.repository.error.RepositoryException.Reason;
 import io.davit.copies.Restarts;
 import io.davit.copies.Tries;
 import io.davit.copies.Trouble;
@@ -20,6 +18,8 @@ import io.davit.etcd.member.Member;
 import io.davit.operator.Stalled;
 import io.davit.operator.Waiting;
 import io.davit.repository.Repository;
+import io.davit.repository.error.RepositoryException;
+import io.davit.repository.error.RepositoryException.Reason;
 import io.davit.repository.run.Run;
 import io.davit.repository.run.RunId;
 import io.davit.repository.run.Verification;
@@ -47,7 +47,7 @@ final class Taking {
 
     private static final Logger LOG = LoggerFactory.getLogger(Taking.class);
 
-    private static final String QUEUED = "waits for other snapshots";
+    private static final String QUEUED = "waiting for other snapshots";
 
     /** Files may be damaged long after they were written. */
     private static final Duration GOOD_FOR = Duration.ofDays(7);
@@ -129,7 +129,7 @@ final class Taking {
             return inTurn(snapshot, progress);
         } catch (Exception e) {
             LOG.warn(
-                    "EtcdSnapshot {}/{} was not tested again: {}",
+                    "Could not verify EtcdSnapshot {}/{} again: {}",
                     snapshot.getMetadata().getNamespace(),
                     snapshot.getMetadata().getName(),
                     Trouble.describe(e));
@@ -185,8 +185,7 @@ final class Taking {
     private StoreCopies stores(Repository repository) {
         if (store == null) {
             throw new Stalled(
-                    "NoStore",
-                    "spec.etcd must name the members of an etcd: only davit up has a store of its own, in its data directory");
+                    "NoStore", "spec.etcd is required: only davit up has an embedded store to take snapshots of");
         }
         return new StoreCopies(repository, store, scratch, clock);
     }
@@ -218,7 +217,10 @@ final class Taking {
             throws IOException {
         Verification alone = copies.prove(earlier);
         if (alone.passed()) {
-            LOG.error("The changes since {} lead nowhere from now on: {}", earlier.id(), test.message());
+            LOG.error(
+                    "The changes recorded since {} failed verification, and recording restarts with a new snapshot: {}",
+                    earlier.id(),
+                    test.message());
             chain.close();
         } else {
             repository.add(earlier.id(), alone);
@@ -273,7 +275,7 @@ final class Taking {
                 throw new RepositoryException(
                         Reason.Exists, "snapshot %s belongs to another EtcdSnapshot with this name".formatted(id));
             }
-            throw new CopyDeletedException("the copy %s was deleted".formatted(id));
+            throw new CopyDeletedException("snapshot %s was deleted from its location".formatted(id));
         }
         EtcdConnection etcd = snapshot.getSpec().etcd();
         if (found.isEmpty() && etcd == null) {

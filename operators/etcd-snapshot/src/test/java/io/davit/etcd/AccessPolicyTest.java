@@ -126,7 +126,7 @@ class AccessPolicyTest {
     @ParameterizedTest
     @ValueSource(strings = {"EtcdSnapshot", "EtcdSnapshotSchedule", "EtcdMaintenance"})
     void allRightsInANamespaceAreNotEnough(String kind) {
-        assertThat(refusal("alice", kind, CONNECTION)).contains("ClusterRoleBinding to the verb connect");
+        assertThat(refusal("alice", kind, CONNECTION)).contains("ClusterRoleBinding that grants the verb connect");
         assertThat(refusal("admin", kind, CONNECTION)).isEmpty();
     }
 
@@ -141,7 +141,8 @@ class AccessPolicyTest {
     void claimsAreForThoseWhoMayWriteThemByPods() {
         String members = "{endpoints: ['http://127.0.0.1:1']}, members: [{name: a, peerURLs: ['http://a:2380']}]";
         assertThat(refusal("bob", "EtcdRestore", members)).contains("create pods and pods/exec");
-        assertThat(refusal("alice", "EtcdRestore", members)).contains("ClusterRoleBinding to the verb connect");
+        assertThat(refusal("alice", "EtcdRestore", members))
+                .contains("ClusterRoleBinding that grants the verb connect");
         assertThat(refusal("admin", "EtcdRestore", members)).isEmpty();
     }
 

@@ -99,7 +99,7 @@ class RestoredClaimTest {
         try (OwnPod ignored = new Pods(client).start(left, Duration.ofSeconds(30))) {
             assertThatThrownBy(() -> MemberVolume.open(client, DataMover.DEFAULT, restore(cluster), MEMBER))
                     .isInstanceOf(Waiting.class)
-                    .hasMessageContaining("etcd-0 uses claim " + CLAIM);
+                    .hasMessageContaining("etcd-0 uses PVC " + CLAIM);
         } finally {
             cluster.delete(etcd);
             cluster.awaitGone(etcd);

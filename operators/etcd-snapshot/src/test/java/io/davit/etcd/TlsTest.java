@@ -66,6 +66,6 @@ class TlsTest {
     void refusesWhatIsNoCertificate() {
         assertThatThrownBy(() -> Tls.of(new byte[] {1, 2, 3}, NONE, NONE))
                 .isInstanceOf(EtcdException.class)
-                .hasMessageContaining("the certificates for etcd cannot be used");
+                .hasMessageContaining("invalid etcd certificates");
     }
 }

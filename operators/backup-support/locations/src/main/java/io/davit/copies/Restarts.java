@@ -39,7 +39,7 @@ public final class Restarts {
             if (step == null || !wasInProgress(resource)) {
                 return before;
             }
-            LOG.warn("The operator stopped while it worked on {}; last step: {}", Kind.describe(resource), step);
+            LOG.warn("The operator stopped while processing {}; last step: {}", Kind.describe(resource), step);
             return before + 1;
         });
     }
@@ -68,6 +68,7 @@ public final class Restarts {
     public static BackupException exceeded(int count, @Nullable String step) {
         return new BackupException(
                 "OperatorRestarted",
-                "the operator stopped %d times during this work (last step: %s); %s".formatted(count, step, ADVICE));
+                "the operator stopped %d times during this operation (last step: %s); %s"
+                        .formatted(count, step, ADVICE));
     }
 }

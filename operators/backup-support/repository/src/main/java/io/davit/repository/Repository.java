@@ -87,7 +87,7 @@ public final class Repository implements AutoCloseable {
     public static Repository openExisting(Place place, Key key, InstantSource clock) {
         if (!new KeyFiles(place).exist()) {
             throw new RepositoryException(
-                    Reason.Missing, "there is no repository in " + place + "; name the place of one");
+                    Reason.Missing, "there is no repository in " + place + "; check the location");
         }
         return new Repository(place, key, clock);
     }
@@ -159,7 +159,7 @@ public final class Repository implements AutoCloseable {
         catalog.damageAfter(names.ofSeries(series), newest.map(Run::started).orElse(Instant.MIN))
                 .ifPresent(damage -> {
                     String alternative = newest.map(
-                                    run -> ". To restore the older " + run.id().name() + ", name it")
+                                    run -> ". To restore the older " + run.id().name() + ", specify it by name")
                             .orElse("");
                     throw new RepositoryException(
                             Reason.Damaged,
@@ -306,6 +306,7 @@ public final class Repository implements AutoCloseable {
     }
 
     private static RepositoryException missing(RunId id) {
-        return new RepositoryException(Reason.Missing, "there is no run " + id + "; list those that are there");
+        return new RepositoryException(
+                Reason.Missing, "run " + id + " not found in the location; see davit backup list");
     }
 }

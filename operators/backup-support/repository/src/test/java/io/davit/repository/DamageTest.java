@@ -92,7 +92,7 @@ class DamageTest {
     @Test
     void aFlippedBitIsNamedAndOtherRunsAreGood() {
         flip(firstPack);
-        assertFails(() -> read(MONDAY), Reason.Damaged, firstPack, "make a new run");
+        assertFails(() -> read(MONDAY), Reason.Damaged, firstPack, "take a new backup");
         assertThat(read(TUESDAY)).containsExactly("four", "three");
     }
 
@@ -208,7 +208,7 @@ class DamageTest {
         }
         place.files.put("keys/1", new byte[10]);
         place.files.put("keys/2", new byte[10]);
-        assertFails(() -> Repository.open(place, KEY, () -> now), Reason.Damaged, "keys/", "restore it");
+        assertFails(() -> Repository.open(place, KEY, () -> now), Reason.Damaged, "keys/", "recover it");
     }
 
     @Test
@@ -236,7 +236,7 @@ class DamageTest {
     @Test
     void aRepositoryWithoutKeysIsNotBegunAnew() {
         place.list("keys/").forEach(file -> place.delete(file.name()));
-        assertFails(() -> Repository.open(place, KEY, () -> now), Reason.Missing, "keys/", "restore");
+        assertFails(() -> Repository.open(place, KEY, () -> now), Reason.Missing, "keys/", "recover");
     }
 
     @Test

@@ -63,6 +63,6 @@ class JournalTest {
                 place.list("journals/").stream().map(Place.Stored::name).toList();
         place.files.put(files.getLast(), place.read(files.getFirst()));
 
-        assertThatThrownBy(() -> journal.read(2)).hasMessageContaining("is not what was written");
+        assertThatThrownBy(() -> journal.read(2)).hasMessageContaining("is damaged");
     }
 }

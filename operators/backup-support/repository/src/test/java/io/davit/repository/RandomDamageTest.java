@@ -104,7 +104,7 @@ class RandomDamageTest {
         place.delete(manifest);
         open().collectGarbage();
         assertThatThrownBy(() -> open().newestVerified(SERIES, Assertions::fail))
-                .hasMessageContainingAll(manifest, "name it");
+                .hasMessageContainingAll(manifest, "specify it by name");
 
         RunId next = write("next", Map.of("a", new byte[1]));
         open().collectGarbage();

@@ -93,7 +93,7 @@ final class ApplicationData {
         if (claim == null) {
             throw new BackupException(
                     "VolumeNotFound",
-                    "there is no PersistentVolumeClaim %s/%s".formatted(namespace, volume.claimName()));
+                    "PersistentVolumeClaim %s/%s does not exist".formatted(namespace, volume.claimName()));
         }
         DataPath path = new DataPath(DataPath.VOLUMES, namespace, volume.claimName());
         ObjectNode how = (ObjectNode) api.valueTree(volume);
@@ -123,7 +123,7 @@ final class ApplicationData {
         if ("Block".equals(claim.getSpec().getVolumeMode())) {
             throw new BackupException(
                     "BlockVolume",
-                    "%s/%s is a block device without files: back up its data with a command"
+                    "PVC %s/%s is a raw block volume: back up its data with a command"
                             .formatted(path.namespace(), path.name()));
         }
         Optional<Pod> workload = pods.using(path.namespace(), path.name());
@@ -179,7 +179,7 @@ final class ApplicationData {
         if (found.isPresent()) {
             throw new BackupException(
                     "DatabaseInUse",
-                    "%s/%s has the files of a database that is running (%s): back it up with a command that dumps it"
+                    "PVC %s/%s contains the files of a running database (%s): back it up with a dump command"
                             .formatted(path.namespace(), path.name(), found.get()));
         }
     }
@@ -197,7 +197,7 @@ final class ApplicationData {
         int first = output.read();
         if (first < 0) {
             throw new BackupException(
-                    "Empty", path + ": the command has written nothing, and an empty copy would count as a good one");
+                    "Empty", path + ": the command produced no output, and empty backups are rejected");
         }
         output.unread(first);
         run.add(path.data(), output);

@@ -69,7 +69,7 @@ public final class Capture {
 
     private void copyData(Source source, String home, RunWriter run, Captured captured, Consumer<String> progress) {
         if (source.volume() != null) {
-            progress.accept("copies the volume " + source.volume().claimName());
+            progress.accept("backing up volume " + source.volume().claimName());
             data.copy(
                             source.volume(),
                             home,
@@ -80,7 +80,7 @@ public final class Capture {
                             captured.facts().withArray("/" + FILE_WARNINGS).add(warning));
         }
         if (source.command() != null) {
-            progress.accept("runs the command " + source.command().name());
+            progress.accept("running command " + source.command().name());
             data.copy(source.command(), home, run);
         }
     }
@@ -94,7 +94,7 @@ public final class Capture {
                     && !names.add(Objects.requireNonNullElse(command.namespace(), home) + "/" + command.name())) {
                 throw new BackupException(
                         "DuplicateName",
-                        "two commands in sources are called %s: give each a name of its own".formatted(command.name()));
+                        "two commands in spec.sources are named %s: names must be unique".formatted(command.name()));
             }
         }
     }

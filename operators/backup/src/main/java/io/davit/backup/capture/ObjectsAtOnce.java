@@ -102,7 +102,7 @@ final class ObjectsAtOnce {
                 .flatMap(source -> Selection.of(source, home, served).stream())
                 .distinct()
                 .toList();
-        progress.accept("reads %d lists at revision %s".formatted(parts.size(), revision));
+        progress.accept("reading %d lists at revision %s".formatted(parts.size(), revision));
         try {
             List<Listed> lists = revisions.read(parts, revision, !last);
             Optional<Listed> definitions = definitions(revisions, sources, served, revision, !last);
@@ -115,7 +115,7 @@ final class ObjectsAtOnce {
                 return Optional.of(new Moment(revision, lists, definitions, extensions(served), missing));
             }
         } catch (Outdated e) {
-            progress.accept("begins again, since " + e.getMessage());
+            progress.accept("starting over, because " + e.getMessage());
         }
         return Optional.empty();
     }
@@ -125,7 +125,7 @@ final class ObjectsAtOnce {
             TimeUnit.MILLISECONDS.sleep(500);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new BackupException("Interrupted", "stopped while objects were read", e);
+            throw new BackupException("Interrupted", "interrupted while reading objects", e);
         }
     }
 
@@ -151,7 +151,7 @@ final class ObjectsAtOnce {
         // The Namespace objects are backed up regardless of their labels.
         boolean selected = sources.stream().allMatch(source -> source.selector() != null && !source.cluster());
         if (found.isEmpty() || (selected && found.equals(Set.of(Selection.NAMESPACES)))) {
-            throw new BackupException("Empty", "sources match no object, and an empty copy would count as a good one");
+            throw new BackupException("Empty", "the sources match no object, and empty backups are rejected");
         }
     }
 
@@ -168,8 +168,7 @@ final class ObjectsAtOnce {
                 if (found.isEmpty()) {
                     throw new BackupException(
                             "NamespaceNotFound",
-                            "there is no namespace " + namespace
-                                    + ", or it is being deleted, so nothing of it can be copied");
+                            "cannot back up namespace " + namespace + ": it does not exist or is being deleted");
                 }
             }
         }
@@ -211,7 +210,7 @@ final class ObjectsAtOnce {
                     run.add(path.path(), json);
                     counts.merge(path.resource(), 1L, Long::sum);
                     if (written.size() % TOLD_EACH == 0) {
-                        progress.accept("has copied %d objects".formatted(written.size()));
+                        progress.accept("backed up %d objects".formatted(written.size()));
                     }
                 }
             });

@@ -116,7 +116,7 @@ final class Revisions {
                 if (e.getCode() != GONE || attempt == TRIES) {
                     throw new BackupException(
                             "Unreadable",
-                            "%s cannot be listed: %s. Repair what serves them, or name %s in excludedResources"
+                            "%s cannot be listed: %s. Repair the API service that serves them, or add %s to excludedResources"
                                     .formatted(part, e.getMessage(), resource),
                             e);
                 }

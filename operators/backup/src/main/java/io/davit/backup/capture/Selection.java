@@ -100,7 +100,7 @@ final class Selection {
             throw new BackupException(
                     "UnknownResource",
                     "the cluster has no resource " + String.join(", ", unknown)
-                            + ": write names with their group, such as deployments.apps or secrets");
+                            + ": resource names include their group, such as deployments.apps or secrets");
         }
     }
 

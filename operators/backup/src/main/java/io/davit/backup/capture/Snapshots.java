@@ -140,13 +140,13 @@ final class Snapshots {
                 throw new BackupException(
                         "SnapshotFailed",
                         "%s is not ready after %s: %s"
-                                .formatted(snapshot, PATIENCE, error.isEmpty() ? "see its driver's log" : error));
+                                .formatted(snapshot, PATIENCE, error.isEmpty() ? "see the CSI driver's log" : error));
             }
             try {
                 TimeUnit.MILLISECONDS.sleep(500);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
-                throw new BackupException("Interrupted", "stopped while a snapshot was made", e);
+                throw new BackupException("Interrupted", "interrupted while taking a volume snapshot", e);
             }
         }
     }

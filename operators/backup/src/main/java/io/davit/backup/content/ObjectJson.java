@@ -56,9 +56,9 @@ public final class ObjectJson {
                 return object;
             }
         } catch (IOException e) {
-            throw new BackupException("Unreadable", name + " is no JSON: " + e.getMessage(), e);
+            throw new BackupException("Unreadable", name + " is not valid JSON: " + e.getMessage(), e);
         }
-        throw new BackupException("Unreadable", name + " is no object in JSON");
+        throw new BackupException("Unreadable", name + " is not a JSON object");
     }
 
     /** Parses the output of {@link #write}. */

@@ -130,7 +130,8 @@ public final class ObjectPage {
 
     private static void expect(JsonParser parser, @Nullable JsonToken token, JsonToken wanted) throws IOException {
         if (token != wanted) {
-            throw new IOException("no list of objects, but " + token + " at " + parser.currentTokenLocation());
+            throw new IOException(
+                    "expected a list of objects, but found " + token + " at " + parser.currentTokenLocation());
         }
     }
 }

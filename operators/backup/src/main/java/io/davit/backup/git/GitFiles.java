@@ -103,13 +103,14 @@ public final class GitFiles implements RunWriter {
             Stream.of(path.strip().split("/")).filter(part -> !part.isEmpty()).forEach(folder::add);
         }
         if (folder.contains("..") || folder.contains(".")) {
-            throw new BackupException("InvalidPath", "spec.git.path must be a folder such as clusters/west");
+            throw new BackupException("InvalidPath", "spec.git.path must be a directory such as clusters/west");
         }
         folder.add(id.series());
         try {
             return new GitFiles(remote, id, String.join("/", folder), clock);
         } catch (IOException e) {
-            throw new RepositoryException(Reason.NoSpace, "no folder for Git could be made: " + e.getMessage(), e);
+            throw new RepositoryException(
+                    Reason.NoSpace, "cannot create a Git working directory: " + e.getMessage(), e);
         }
     }
 
@@ -138,7 +139,7 @@ public final class GitFiles implements RunWriter {
             inserter.flush();
             return blob;
         } catch (IOException e) {
-            throw new RepositoryException(Reason.NoSpace, "writing a file: " + e.getMessage(), e);
+            throw new RepositoryException(Reason.NoSpace, "cannot write a file: " + e.getMessage(), e);
         }
     }
 
@@ -149,8 +150,7 @@ public final class GitFiles implements RunWriter {
 
     private static BackupException onlyObjects() {
         return new BackupException(
-                "OnlyObjects",
-                "a Git repository takes objects alone; give volumes and commands a Backup with another location");
+                "OnlyObjects", "a Git location stores only objects; back up volumes and commands to another location");
     }
 
     @Override
@@ -177,7 +177,7 @@ public final class GitFiles implements RunWriter {
                 remote.push(repository, commit);
             }
         } catch (IOException e) {
-            throw new RepositoryException(Reason.Unavailable, "committing to Git: " + e.getMessage(), e);
+            throw new RepositoryException(Reason.Unavailable, "cannot commit to Git: " + e.getMessage(), e);
         }
         return new Run(id, started, clock.instant(), files.size(), bytes(), 0, facts, Optional.empty());
     }

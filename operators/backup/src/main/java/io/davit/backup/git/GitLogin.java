@@ -5,6 +5,6 @@ public record GitLogin(String username, String password) {
 
     @Override
     public String toString() {
-        return "login of " + username;
+        return "credentials of " + username;
     }
 }

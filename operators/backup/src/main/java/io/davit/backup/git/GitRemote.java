@@ -38,14 +38,15 @@ record GitRemote(String url, String branch, @Nullable UsernamePasswordCredential
         try {
             uri = new URI(settings.url());
         } catch (URISyntaxException e) {
-            throw new BackupException("InvalidUrl", "spec.git.url is no URL: " + e.getReason());
+            throw new BackupException("InvalidUrl", "spec.git.url is not a valid URL: " + e.getReason());
         }
         if (!"https".equals(uri.getScheme()) || uri.getHost() == null) {
             throw new BackupException("InvalidUrl", "spec.git.url must begin with https://");
         }
         if (uri.getUserInfo() != null) {
             throw new BackupException(
-                    "InvalidUrl", "spec.git.url has credentials; put them into a Secret that secretRef names");
+                    "InvalidUrl",
+                    "spec.git.url must not contain credentials; put them in the Secret that secretRef refers to");
         }
         return new GitRemote(
                 settings.url(),
@@ -79,7 +80,7 @@ record GitRemote(String url, String branch, @Nullable UsernamePasswordCredential
             }
             return found.getObjectId();
         } catch (IOException e) {
-            throw new RepositoryException(Reason.Unavailable, "reading a fetched branch: " + e.getMessage(), e);
+            throw new RepositoryException(Reason.Unavailable, "cannot read the fetched branch: " + e.getMessage(), e);
         }
     }
 
@@ -93,10 +94,10 @@ record GitRemote(String url, String branch, @Nullable UsernamePasswordCredential
                     case OK, UP_TO_DATE -> {}
                     case REJECTED_NODELETE, REJECTED_OTHER_REASON ->
                         throw new RepositoryException(
-                                Reason.Denied, "the Git repository refuses the push: " + update.getMessage());
+                                Reason.Denied, "the Git repository rejected the push: " + update.getMessage());
                     default ->
                         throw new RepositoryException(
-                                Reason.Unavailable, "somebody else has pushed to " + branch + " meanwhile");
+                                Reason.Unavailable, "branch " + branch + " was updated concurrently");
                 }
             }
         }
@@ -117,7 +118,7 @@ record GitRemote(String url, String branch, @Nullable UsernamePasswordCredential
             String message = String.valueOf(e.getMessage());
             boolean denied = message.contains("not authorized") || message.contains("authentication");
             throw new RepositoryException(
-                    denied ? Reason.Denied : Reason.Unavailable, "the Git repository cannot be used: " + message, e);
+                    denied ? Reason.Denied : Reason.Unavailable, "cannot access the Git repository: " + message, e);
         }
     }
 }

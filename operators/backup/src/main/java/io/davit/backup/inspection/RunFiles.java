@@ -34,7 +34,7 @@ public final class RunFiles {
             Files.createDirectory(
                     directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
         } catch (FileAlreadyExistsException e) {
-            throw new BackupException("Exists", directory + " exists already: name a new directory", e);
+            throw new BackupException("Exists", directory + " already exists: specify a new directory", e);
         }
         KubernetesSerialization yaml = new KubernetesJson().serialization();
         long written = 0;
@@ -63,7 +63,7 @@ public final class RunFiles {
         Path file = directory.resolve(path).normalize();
         if (!file.startsWith(directory.normalize())) {
             throw new BackupException(
-                    "InvalidPath", path + " does not stay in the directory: nothing more was written");
+                    "InvalidPath", path + " is outside the target directory; no further files were written");
         }
         return file;
     }

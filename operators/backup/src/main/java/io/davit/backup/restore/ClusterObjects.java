@@ -209,7 +209,7 @@ final class ClusterObjects {
             pause(i < 10 ? 20 : 200);
         }
         throw new BackupException(
-                "StillDeleting", object + " is being deleted and does not go: see its finalizers, then restore again");
+                "StillDeleting", object + " is stuck terminating: check its finalizers, then restore again");
     }
 
     /** Waits up to 30 seconds for a CRD to be established. */
@@ -235,7 +235,8 @@ final class ClusterObjects {
             TimeUnit.MILLISECONDS.sleep(millis);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new BackupException("Interrupted", "the restore was stopped; started again, it goes on", e);
+            throw new BackupException(
+                    "Interrupted", "the restore was interrupted, and resumes when it is started again", e);
         }
     }
 

@@ -136,7 +136,7 @@ final class DataRestoration {
                 if (done.contains(path.toString())) {
                     tally.add(path.toString(), Done.Restored, "");
                 } else {
-                    tally.begin("restores " + path);
+                    tally.begin("restoring " + path);
                     incomplete.add(path);
                     attempt(path, () -> volume(path));
                 }
@@ -164,7 +164,7 @@ final class DataRestoration {
                 if (done.contains(path.toString())) {
                     tally.add(path.toString(), Done.Restored, "");
                 } else {
-                    tally.begin("restores " + path);
+                    tally.begin("restoring " + path);
                     attempt(path, () -> command(path, began));
                 }
             }
@@ -199,7 +199,7 @@ final class DataRestoration {
             tally.add(
                     path.toString(),
                     dryRun ? Done.Restored : Done.Failed,
-                    dryRun ? "" : "there is no claim for its files: make it, or restore it with them");
+                    dryRun ? "" : "its PVC does not exist: create it, or include it in the restore");
             return;
         }
         boolean awaits = awaitsFiles(claim);
@@ -211,8 +211,8 @@ final class DataRestoration {
             tally.add(
                     path.toString(),
                     Done.Skipped,
-                    "the claim was there, so its files stay as they are: delete it first,"
-                            + " or set conflictPolicies: {volumes: Recreate}");
+                    "the PVC already exists, so its files are unchanged: delete it first, or set conflictPolicies: "
+                            + "{volumes: Recreate}");
             return;
         }
         List<String> warnings = List.of();
@@ -247,7 +247,7 @@ final class DataRestoration {
         String namespace = claim.getMetadata().getNamespace();
         JsonNode snapshot = how(path, JsonNode.class).path("snapshot");
         if (!empty || claim.getSpec().getDataSource() == null) {
-            throw new IOException("a snapshot is restored into new claims only: delete the claim first");
+            throw new IOException("a volume snapshot can be restored only into a new PVC: delete the PVC first");
         }
         if (!choice.namespaces().isEmpty()) {
             requireOwn(snapshot, path);
@@ -338,7 +338,7 @@ final class DataRestoration {
                 || !spec.path("driver").equals(record.path("driver"))
                 || !spec.path("volumeSnapshotRef").path("namespace").asText().equals(path.namespace())) {
             throw new IOException(
-                    "the cluster does not know its snapshot as one of namespace %s: only a Restore without spec.namespaces brings it back"
+                    "its volume snapshot is not registered for namespace %s in this cluster: only a Restore without spec.namespaces can restore it"
                             .formatted(path.namespace()));
         }
     }
@@ -405,14 +405,14 @@ final class DataRestoration {
         ConflictPolicy policy = choice.policyOfData(path.kind());
         boolean overwrite = policy == ConflictPolicy.Update || policy == ConflictPolicy.Recreate;
         if (how.podSelector() == null && !overwrite) {
-            skip(path, "what is in use there would be overwritten");
+            skip(path, "live data would be overwritten");
         } else if (dryRun) {
-            tally.add(path.toString(), Done.Restored, overwrite ? "" : "if its pod is made after the Restore");
+            tally.add(path.toString(), Done.Restored, overwrite ? "" : "only if its pod is created after the Restore");
         } else if (how.podSelector() != null) {
             Pod pod = pods.ready(namespace, how.podSelector(), PATIENCE);
             if (!overwrite
                     && Instant.parse(pod.getMetadata().getCreationTimestamp()).isBefore(began)) {
-                skip(path, "its pod was there before the restore");
+                skip(path, "its pod existed before the restore");
                 return;
             }
             feed(Pods.place(pod, how.container()), command, path);
@@ -431,7 +431,7 @@ final class DataRestoration {
         tally.add(
                 path.toString(),
                 Done.Skipped,
-                why + ": to restore it all the same, set conflictPolicies: {commands: Update}");
+                why + ": to restore it anyway, set conflictPolicies: {commands: Update}");
     }
 
     private <T> T how(DataPath path, Class<T> type) {

@@ -8,7 +8,7 @@ final class Ended {
 
     private static final Set<String> PHASES = Set.of("Succeeded", "Failed");
     private static final Set<String> OUTCOMES = Set.of("Complete", "Failed", "SuccessCriteriaMet", "FailureTarget");
-    private static final String RAN = "it had ended, and would run again";
+    private static final String RAN = "it had finished, and would run again";
 
     private Ended() {}
 
@@ -21,7 +21,7 @@ final class Ended {
             case "pods" -> {
                 for (JsonNode owner : copy.path("metadata").path("ownerReferences")) {
                     if (owner.path("kind").asText().equals("Job")) {
-                        yield "its Job makes it anew";
+                        yield "its Job recreates it";
                     }
                 }
                 boolean ended =

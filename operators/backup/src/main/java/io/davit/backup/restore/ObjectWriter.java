@@ -124,7 +124,7 @@ final class ObjectWriter {
     private List<String> reportPorts(Planned planned, JsonNode service) {
         List<String> changes = ServiceAddresses.changedPorts(contents.read(planned.entry()), service);
         if (!changes.isEmpty()) {
-            tally.warn(planned.to(), "has other node ports than in the backup: " + String.join(", ", changes));
+            tally.warn(planned.to(), "has different node ports than in the backup: " + String.join(", ", changes));
         }
         return changes;
     }
@@ -133,7 +133,8 @@ final class ObjectWriter {
         boolean unknown = cause.getCode() == ClusterObjects.NOT_FOUND
                 && !cluster.serves(planned.to().resource());
         String why = unknown
-                ? "the cluster has no " + planned.to().resource() + ": install what defines them, then restore again"
+                ? "the cluster has no " + planned.to().resource()
+                        + ": install its CRD or API service, then restore again"
                 : Objects.toString(cause.getMessage());
         boolean again = TRANSIENT.contains(cause.getCode()) || cause.getCode() == ClusterObjects.NOT_FOUND;
         return Result.without(planned, Done.Failed, why, again);
@@ -356,7 +357,8 @@ final class ObjectWriter {
                 // Its controller has replaced it since.
                 return Optional.empty();
             }
-            return Optional.of(Result.without(planned, Done.Failed, "its owners: " + e.getMessage(), false));
+            return Optional.of(Result.without(
+                    planned, Done.Failed, "cannot restore its owner references: " + e.getMessage(), false));
         }
     }
 

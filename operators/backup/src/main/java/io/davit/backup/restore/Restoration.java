@@ -63,7 +63,7 @@ public final class Restoration {
         Map<String, Entry> data = data(run);
 
         Tally beginning = new Tally(name, 0, progress);
-        beginning.begin("compares the run with the cluster");
+        beginning.begin("comparing the backup with the cluster");
         Plan plan = new Plan(choice, cluster, contents);
         List<Planned> planned = plan.all(run);
         if (!dryRun && awaitLeavingNamespaces(planned, cluster, beginning)) {
@@ -141,7 +141,7 @@ public final class Restoration {
                     && cluster.get(each.to())
                             .filter(present -> present.path("metadata").has("deletionTimestamp"))
                             .isPresent()) {
-                tally.begin("waits until the namespace " + each.to().name() + " is deleted");
+                tally.begin("waiting until namespace " + each.to().name() + " is deleted");
                 cluster.awaitGone(
                         each.to(), Objects.requireNonNull(each.present()).uid());
                 waited = true;
@@ -155,11 +155,11 @@ public final class Restoration {
                 planned.stream().filter(each -> each.action() == Action.REFUSE).toList();
         if (!conflicts.isEmpty()) {
             conflicts.forEach(each -> tally.add(each.to().toString(), Done.Failed, each.detail()));
-            tally.begin("has changed nothing");
+            tally.begin("nothing was changed");
             Planned first = conflicts.getFirst();
             throw new BackupException(
                     "Conflict",
-                    "%d objects are there and differ, such as %s in %s. Nothing was changed: choose another conflictPolicy"
+                    "%d objects already exist and differ, such as %s in %s. Nothing was changed: choose another conflictPolicy"
                             .formatted(conflicts.size(), first.to(), first.detail()));
         }
     }

@@ -86,7 +86,7 @@ final class Steps {
         List<Planned> later = new ArrayList<>();
         steps.forEach((step, objects) -> {
             if (!objects.isEmpty()) {
-                tally.begin("restores " + objects.getFirst().to().resource());
+                tally.begin("restoring " + objects.getFirst().to().resource());
             }
             later.addAll(restore(objects, !dryRun));
             switch (step) {
@@ -164,7 +164,7 @@ final class Steps {
     private void again(List<Planned> postponed) {
         List<Planned> left = postponed;
         for (int i = 0; i < LATER.size() && !left.isEmpty(); i++) {
-            tally.begin("tries %d objects again".formatted(left.size()));
+            tally.begin("retrying %d objects".formatted(left.size()));
             ClusterObjects.pause(LATER.get(i));
             cluster.discover();
             left = restore(left, i < LATER.size() - 1);
@@ -199,7 +199,7 @@ final class Steps {
     private void create(ObjectPath namespace) {
         try {
             cluster.create(namespace, Plan.namespace(namespace.name()));
-            tally.addUnplanned(namespace, Done.Created, "the run has none of this name");
+            tally.addUnplanned(namespace, Done.Created, "it is not in the backup");
         } catch (KubernetesClientException e) {
             if (e.getCode() != ClusterObjects.CONFLICT) {
                 tally.addUnplanned(namespace, Done.Failed, String.valueOf(e.getMessage()));
@@ -208,7 +208,7 @@ final class Steps {
     }
 
     private void finish() {
-        tally.begin("restores owners and managers");
+        tally.begin("restoring owner references and managed fields");
         results.stream()
                 .filter(result -> !result.uid().isEmpty())
                 .gather(Gatherers.mapConcurrent(

@@ -52,7 +52,7 @@ record Volumes(Set<String> withData, Set<String> withSnapshot, String run, Strin
         String claim = volume.at("/spec/claimRef/namespace").asText() + "/"
                 + volume.at("/spec/claimRef/name").asText();
         return withSnapshot.contains(claim) || (withData.contains(claim) && VolumeBinding.isProvisioned(volume))
-                ? planned.with(Action.LEAVE_OUT, "its data are restored into a new volume")
+                ? planned.with(Action.LEAVE_OUT, "its data is restored into a new volume")
                 : planned;
     }
 

@@ -74,7 +74,7 @@ public final class Verifier {
         long read = readOthers(run, extensions);
         long objects = run.run().entries() - read;
         if (objects == 0) {
-            return new Verification(clock.instant(), true, read, "%d streams can be read".formatted(read));
+            return new Verification(clock.instant(), true, read, "%d data streams are readable".formatted(read));
         }
         AtomicLong failures = new AtomicLong();
         List<Unrestorable> listed = new ArrayList<>();
@@ -87,8 +87,8 @@ public final class Verifier {
         }
         long failed = failures.get();
         String message = (failed == 0 ? "" : "%d of ".formatted(objects - failed))
-                + "%d objects are restored as they were".formatted(objects)
-                + (read == 0 ? "" : ", %d contents can be read".formatted(read))
+                + "%d objects were restored unchanged".formatted(objects)
+                + (read == 0 ? "" : ", %d data streams are readable".formatted(read))
                 + (failed == 0 ? "" : "; %d cannot be recreated: %s".formatted(failed, named(listed)))
                 + (run.run().isPartial() ? "; " + Missing.summary(Missing.of(run.run())) : "");
         return new Verification(

@@ -199,16 +199,16 @@ class BackupOperatorTest {
             }
         }
         BackupRun second = cluster.apply(run("second", "shared"));
-        assertThat(cluster.awaitReason(second, "Different").getMessage()).contains("is not what was written");
+        assertThat(cluster.awaitReason(second, "Different").getMessage()).contains("is damaged");
         cluster.advance(DAY);
-        assertThat(cluster.awaitReason(first, "Different").getMessage()).contains("is not what was written");
+        assertThat(cluster.awaitReason(first, "Different").getMessage()).contains("is damaged");
         cluster.awaitReady(cluster.apply(run("third", "shared")));
         cluster.delete(cellar);
     }
 
     @Test
     void refusesASchedule(TestCluster cluster) {
-        assertThatThrownBy(() -> cluster.apply(backup("none", "gfs: {}"))).hasMessageContaining("one run is kept");
+        assertThatThrownBy(() -> cluster.apply(backup("none", "gfs: {}"))).hasMessageContaining("must be positive");
         Backup noon = cluster.apply(backup("noon", "schedule: at noon"));
         assertThat(cluster.awaitReason(noon, "InvalidSchedule").getMessage()).contains("'at noon'");
         Backup moon = cluster.apply(backup("moon", "schedule: '@daily', timeZone: Moon/Tranquility"));

@@ -221,7 +221,7 @@ class CaptureTest {
         assertThatThrownBy(() -> revisions.read(parts, present, true)).isInstanceOf(Revisions.Outdated.class);
         assertThatThrownBy(() -> revisions.read(parts, present, false))
                 .isInstanceOf(BackupException.class)
-                .hasMessageContaining("name wrecks.example.com in excludedResources");
+                .hasMessageContaining("add wrecks.example.com to excludedResources");
     }
 
     @Test
@@ -229,7 +229,7 @@ class CaptureTest {
         assertThatThrownBy(() -> new Capture(client, api)
                         .copy(Backups.of(Backups.namespace("atlantis")), new MemoryRun(), any -> {}))
                 .isInstanceOf(BackupException.class)
-                .hasMessageContaining("there is no namespace atlantis");
+                .hasMessageContaining("cannot back up namespace atlantis");
     }
 
     @Test
@@ -245,7 +245,7 @@ class CaptureTest {
         assertThatThrownBy(() -> new Capture(client, api)
                         .copy(Backups.of(Backups.namespace("titanic")), new MemoryRun(), any -> {}))
                 .isInstanceOf(BackupException.class)
-                .hasMessageContaining("titanic, or it is being deleted");
+                .hasMessageContaining("titanic: it does not exist or is being deleted");
     }
 
     @Test
@@ -256,6 +256,6 @@ class CaptureTest {
         assertThatThrownBy(() -> new Capture(client, api)
                         .copy(Backups.of(Backups.command(dump), Backups.command(dump)), new MemoryRun(), any -> {}))
                 .isInstanceOf(BackupException.class)
-                .hasMessageContaining("two commands in sources are called orders");
+                .hasMessageContaining("two commands in spec.sources are named orders");
     }
 }

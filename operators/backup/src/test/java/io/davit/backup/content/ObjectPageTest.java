@@ -80,7 +80,9 @@ class ObjectPageTest {
 
     @Test
     void refusesWhatIsNoList() {
-        assertThatThrownBy(() -> cut("[]")).isInstanceOf(IOException.class).hasMessageContaining("no list of objects");
+        assertThatThrownBy(() -> cut("[]"))
+                .isInstanceOf(IOException.class)
+                .hasMessageContaining("expected a list of objects");
     }
 
     @Test

@@ -174,7 +174,7 @@ class GitFilesTest {
         GitRemote gone = new GitRemote(folder.resolve("gone").toUri().toString(), "main", null);
         assertThatThrownBy(gone::exists)
                 .isInstanceOf(RepositoryException.class)
-                .hasMessageContaining("the Git repository cannot be used");
+                .hasMessageContaining("cannot access the Git repository");
         assertThat(Files.exists(folder.resolve("gone"))).isFalse();
     }
 }

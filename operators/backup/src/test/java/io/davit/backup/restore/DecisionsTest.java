@@ -135,7 +135,7 @@ class DecisionsTest {
     @Test
     void whatWasOverDoesNotBeginAgain() {
         assertThat(Ended.why("pods", json("{\"status\":{\"phase\":\"Succeeded\"}}")))
-                .contains("ended");
+                .contains("finished");
         assertThat(Ended.why("pods", json("{\"status\":{\"phase\":\"Running\"}}")))
                 .isEmpty();
         assertThat(Ended.why("pods", json("{\"metadata\":{\"ownerReferences\":[{\"kind\":\"Job\"}]}}")))
@@ -143,7 +143,7 @@ class DecisionsTest {
         assertThat(Ended.why(
                         "jobs.batch",
                         json("{\"status\":{\"conditions\":[{\"type\":\"Complete\",\"status\":\"True\"}]}}")))
-                .contains("ended");
+                .contains("finished");
         assertThat(Ended.why("secrets", json("{\"metadata\":{\"deletionTimestamp\":\"2026-01-01T00:00:00Z\"}}")))
                 .contains("deleted");
     }

@@ -227,7 +227,7 @@ class RestorationTest {
         Restoration restoration = new Restoration(client, api);
 
         assertThatThrownBy(() -> restoration.restore(restore(ConflictPolicy.Fail, null, false), run, status -> {
-                    if (String.valueOf(status.progress()).equals("restores services")) {
+                    if (String.valueOf(status.progress()).equals("restoring services")) {
                         throw new IllegalStateException("killed");
                     }
                 }))
@@ -314,7 +314,7 @@ class RestorationTest {
 
         Restore.Status status = new Restoration(client, api)
                 .restore(restore(ConflictPolicy.Fail, null, false), run, told -> {
-                    if (String.valueOf(told.progress()).equals("restores configmaps")) {
+                    if (String.valueOf(told.progress()).equals("restoring configmaps")) {
                         slow.patch("{\"metadata\":{\"finalizers\":null}}");
                     }
                 });
@@ -385,7 +385,7 @@ class RestorationTest {
                 .isEqualTo(new Change(
                         "wrecks.example.org/partly/vasa",
                         "Failed",
-                        "the cluster has no wrecks.example.org: install what defines them, then restore again"));
+                        "the cluster has no wrecks.example.org: install its CRD or API service, then restore again"));
         assertThat(cluster.in("partly").get(ConfigMap.class, "prices").getData())
                 .containsEntry("tea", "3");
     }
@@ -429,7 +429,7 @@ class RestorationTest {
         run(client, "echo 18 > /files/PG_VERSION");
         assertThatThrownBy(() -> capture(client, Backups.volume("data", "files")))
                 .isInstanceOf(BackupException.class)
-                .hasMessageContaining("data/files has the files of a database that is running (PG_VERSION)");
+                .hasMessageContaining("data/files contains the files of a running database (PG_VERSION)");
         leave(cluster, client, "data");
 
         Restore.Status status =

@@ -114,7 +114,7 @@ class VerifierTest {
     void aWholeClusterIsProven() {
         Verification verification = new Verifier().verify(run);
 
-        assertThat(verification.message()).endsWith("objects are restored as they were");
+        assertThat(verification.message()).endsWith("objects were restored unchanged");
         assertThat(verification.passed()).isTrue();
         assertThat(verification.compared()).isEqualTo(run.entries().count());
     }
@@ -194,7 +194,7 @@ class VerifierTest {
         Verification verification = new Verifier().verify(runOf(OF_ANOTHER_CLUSTER));
 
         assertThat(verification.unrestorableObjects()).isEmpty();
-        assertThat(verification.message()).isEqualTo("7 objects are restored as they were");
+        assertThat(verification.message()).isEqualTo("7 objects were restored unchanged");
     }
 
     @Test
@@ -204,8 +204,7 @@ class VerifierTest {
 
         assertThat(verification.passed()).isTrue();
         assertThat(verification.unrestorable()).isEqualTo(3);
-        assertThat(verification.message())
-                .startsWith("2 of 5 objects are restored as they were; 3 cannot be recreated");
+        assertThat(verification.message()).startsWith("2 of 5 objects were restored unchanged; 3 cannot be recreated");
         assertThat(verification.unrestorableObjects())
                 .map(each -> each.object() + ": " + each.cause())
                 .satisfiesExactly(
@@ -237,7 +236,7 @@ class VerifierTest {
                 writer.commit(run.run().facts());
             }
             try (RunReader reader = repository.read(id)) {
-                assertThat(new Verifier().verify(reader).message()).endsWith("objects are restored as they were");
+                assertThat(new Verifier().verify(reader).message()).endsWith("objects were restored unchanged");
             }
         }
         Path largest = largest(directory);

@@ -8,7 +8,7 @@ import picocli.CommandLine.Spec;
 /** {@code davit backup}: starts runs of Backups, and looks into those that were made, with or without a cluster. */
 @Command(
         name = "backup",
-        description = "Starts backups, and lists, compares, tests and restores them.",
+        description = "Starts, lists, compares, verifies and restores backups.",
         mixinStandardHelpOptions = true,
         subcommands = {
             BackupNowCommand.class,
@@ -27,6 +27,6 @@ public final class BackupCommand implements Runnable {
     @Override
     public void run() {
         throw new ParameterException(
-                spec.commandLine(), "say what to do: now, list, describe, diff, verify or restore");
+                spec.commandLine(), "missing subcommand: now, list, describe, diff, verify or restore");
     }
 }

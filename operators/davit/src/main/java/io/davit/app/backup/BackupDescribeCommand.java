@@ -15,7 +15,7 @@ import picocli.CommandLine.Spec;
 /** {@code davit backup describe}: what a run has. */
 @Command(
         name = "describe",
-        description = "Shows what a run has, and whether it can be restored. No cluster is needed.",
+        description = "Shows the contents and the verification result of a run. No cluster is needed.",
         mixinStandardHelpOptions = true)
 final class BackupDescribeCommand implements Runnable {
 
@@ -43,7 +43,7 @@ final class BackupDescribeCommand implements Runnable {
             out.println("Verified:   "
                     + found.verification()
                             .map(each -> (each.passed() ? "yes, " : "no, ") + each.time() + ": " + each.message())
-                            .orElse("not tried"));
+                            .orElse("not verified"));
             out.println("Contents:");
             try (RunReader reader = repository.read(found.id())) {
                 RunSummary.of(reader).forEach((what, count) -> out.printf("  %-50s %,9d%n", what, count));

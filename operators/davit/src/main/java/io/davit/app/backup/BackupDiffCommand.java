@@ -26,13 +26,17 @@ final class BackupDiffCommand implements Runnable {
     @Parameters(
             index = "0",
             paramLabel = "BACKUP",
-            description = "The Backup's name; one of another namespace than default is named namespace/name.")
+            description = "The name of the Backup, or NAMESPACE/NAME outside the default namespace.")
     private String backup = "";
 
-    @Parameters(index = "1", arity = "0..1", paramLabel = "FROM", description = "A run (default: the last but one).")
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            paramLabel = "FROM",
+            description = "The earlier run (default: the second newest).")
     private @Nullable String from;
 
-    @Parameters(index = "2", arity = "0..1", paramLabel = "TO", description = "A later run (default: the newest).")
+    @Parameters(index = "2", arity = "0..1", paramLabel = "TO", description = "The later run (default: the newest).")
     private @Nullable String to;
 
     @Mixin
@@ -48,7 +52,7 @@ final class BackupDiffCommand implements Runnable {
         try (Repository repository = location.open()) {
             List<Run> runs = RunOption.of(repository, backup);
             if (from == null && runs.size() == 1) {
-                throw new Problem("there is only one run to compare");
+                throw new Problem("nothing to compare: there is only one run");
             }
             Run before = from == null ? runs.get(1) : RunOption.find(runs, from);
             Run after = to == null ? runs.getFirst() : RunOption.find(runs, to);

@@ -25,7 +25,7 @@ final class BackupListCommand implements Callable<Integer> {
     @Parameters(
             arity = "0..1",
             paramLabel = "BACKUP",
-            description = "Only runs of this one; one of another namespace than default is named namespace/name.")
+            description = "Lists only the runs of this Backup. Use NAMESPACE/NAME outside the default namespace.")
     private @Nullable String backup;
 
     @Mixin

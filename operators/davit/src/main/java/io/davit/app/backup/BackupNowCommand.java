@@ -26,7 +26,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** {@code davit backup now}: starts a run without waiting for its schedule. */
 @Command(
         name = "now",
-        description = "Starts a run of a Backup, and waits until its copy was restored for a test.",
+        description = "Starts a run of a Backup, and waits until it is verified.",
         footer = {"", "For example: davit backup now nightly -n shop"},
         mixinStandardHelpOptions = true)
 final class BackupNowCommand implements Callable<Integer> {
@@ -34,10 +34,10 @@ final class BackupNowCommand implements Callable<Integer> {
     private static final String GROUP = "/apis/davit.io/v1/namespaces/";
     private static final Duration PAUSE = Duration.ofMillis(500);
 
-    @Parameters(paramLabel = "BACKUP", description = "The Backup's name.")
+    @Parameters(paramLabel = "BACKUP", description = "The name of the Backup.")
     private String name = "";
 
-    @Option(names = "--no-wait", description = "Ends as soon as the run was asked for.")
+    @Option(names = "--no-wait", description = "Returns as soon as the BackupRun is created.")
     private boolean ends;
 
     @Mixin
@@ -71,9 +71,9 @@ final class BackupNowCommand implements Callable<Integer> {
 
     private String missing(Api api, String where) {
         return api.get(GROUP + where + "/backups").ok()
-                ? "there is no Backup \"%s\" in the namespace %s: name another with -n, or see kubectl get backups -A"
+                ? "Backup \"%s\" not found in namespace %s: select another namespace with -n, or see kubectl get backups -A"
                         .formatted(name, where)
-                : api.server() + " has no Backups that you may read: is the backup operator installed there?";
+                : api.server() + " serves no Backups that you can read: is the backup operator installed?";
     }
 
     private ObjectNode run(String run) {
@@ -89,7 +89,7 @@ final class BackupNowCommand implements Callable<Integer> {
         while (true) {
             Api.Answer answer = api.get(path);
             if (!answer.ok()) {
-                throw new Problem("the run is gone: " + answer.message());
+                throw new Problem("cannot read the BackupRun: " + answer.message());
             }
             JsonNode status = answer.body().path("status");
             String progress = status.path("progress")

@@ -31,7 +31,8 @@ import picocli.CommandLine.Spec;
 /** {@code davit backup restore}: brings back a run, where no operator can. */
 @Command(
         name = "restore",
-        description = "Restores a run into the kubeconfig's cluster, which needs no operator, or into files.",
+        description =
+                "Restores a run into the current kubeconfig context, or into files. The cluster does not need the operator.",
         footer = {
             "",
             "For example: davit backup restore shop/nightly --to files",
@@ -49,25 +50,28 @@ final class BackupRestoreCommand implements Callable<Integer> {
     @Option(
             names = "--to",
             paramLabel = "DIR",
-            description = "Writes a YAML file for each object, and application data, into this new directory.")
+            description = "Writes the application data and one YAML file per object into this new directory.")
     private @Nullable Path files;
 
-    @Option(names = "--map", paramLabel = "FROM=TO", description = "Restores a namespace into another; repeatable.")
+    @Option(
+            names = "--map",
+            paramLabel = "FROM=TO",
+            description = "Restores a namespace under another name. Can be repeated.")
     private Map<String, String> namespaces = Map.of();
 
     @Option(
             names = "--resources",
             paramLabel = "NAMES",
             split = ",",
-            description = "Only these resources, such as deployments.apps,secrets.")
+            description = "Restores only these resources, such as deployments.apps,secrets.")
     private @Nullable List<String> resources;
 
     @Option(
             names = "--conflicts",
             paramLabel = "POLICY",
             defaultValue = "Skip",
-            description = "What happens to objects that are there and differ: ${COMPLETION-CANDIDATES}"
-                    + " (default: ${DEFAULT-VALUE}).")
+            description =
+                    "How to handle existing objects that differ: ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}).")
     private Restore.ConflictPolicy conflicts = Restore.ConflictPolicy.Skip;
 
     @Option(names = "--dry-run", description = "Changes nothing, and shows what would be changed.")
@@ -84,7 +88,7 @@ final class BackupRestoreCommand implements Callable<Integer> {
         Logging.verbosity(0);
         if (files != null && (dryRun || resources != null || !namespaces.isEmpty())) {
             throw new ParameterException(
-                    spec.commandLine(), "--to writes the whole run: leave out --map, --resources and --dry-run");
+                    spec.commandLine(), "--to writes the entire run: omit --map, --resources and --dry-run");
         }
         PrintWriter out = spec.commandLine().getOut();
         try (Repository repository = location.open()) {

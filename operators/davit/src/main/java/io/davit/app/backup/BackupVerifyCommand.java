@@ -18,8 +18,8 @@ import picocli.CommandLine.Spec;
 /** {@code davit backup verify}: restores a run for a test. */
 @Command(
         name = "verify",
-        description = "Restores a run into an API server of its own, and compares each object. No cluster is needed.",
-        footer = {"", "The result is kept with the run, as the operator's own tests are."},
+        description = "Restores a run into a temporary API server, and compares each object. No cluster is needed.",
+        footer = {"", "The result is stored with the run, and replaces the previous verification result."},
         mixinStandardHelpOptions = true)
 final class BackupVerifyCommand implements Callable<Integer> {
 
@@ -42,8 +42,9 @@ final class BackupVerifyCommand implements Callable<Integer> {
             try (RunReader reader = repository.read(found.id())) {
                 verification = new Verifier().verify(reader);
             }
-            out.println(
-                    found.id() + (verification.passed() ? " is good: " : " is not good: ") + verification.message());
+            out.println(found.id()
+                    + (verification.passed() ? " passed verification: " : " failed verification: ")
+                    + verification.message());
             out.flush();
             save(repository, found, verification);
             return verification.passed() ? ExitCode.OK : ExitCode.SOFTWARE;

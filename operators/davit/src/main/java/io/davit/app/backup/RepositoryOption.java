@@ -27,18 +27,22 @@ public final class RepositoryOption {
     @Option(
             names = "--location",
             paramLabel = "PLACE",
-            description = "Where the backups are: a directory, or s3://BUCKET/PREFIX with the credentials of the AWS"
-                    + " command line (default: those of davit up, .davit/backups/own).")
+            description =
+                    "The backup location: a directory, or s3://BUCKET/PREFIX with the AWS CLI's credentials (default: "
+                            + ".davit/backups/own, as in davit up).")
     private @Nullable String location;
 
-    @Option(names = "--endpoint", paramLabel = "URL", description = "The address of an S3 server that is not Amazon's.")
+    @Option(
+            names = "--endpoint",
+            paramLabel = "URL",
+            description = "The URL of an S3-compatible server (default: Amazon S3).")
     private @Nullable URI endpoint;
 
     @Option(
             names = "--region",
             paramLabel = "REGION",
             description =
-                    "The bucket's region (default: AWS_REGION, AWS_DEFAULT_REGION, that of the profile, us-east-1).")
+                    "The bucket's region (default: AWS_REGION, AWS_DEFAULT_REGION, the profile's region, us-east-1).")
     private @Nullable String region;
 
     @Option(
@@ -50,28 +54,29 @@ public final class RepositoryOption {
     @Option(
             names = "--ca-bundle",
             paramLabel = "FILE",
-            description = "The CA certificates of the S3 server, as PEM (default: AWS_CA_BUNDLE, that of the profile).")
+            description =
+                    "The PEM-encoded CA certificates of the S3 server (default: AWS_CA_BUNDLE, the profile's ca_bundle).")
     private @Nullable Path caBundle;
 
     @Option(
             names = "--force-path-style",
-            description = "Names the bucket in the URL's path, not in its host name (default with --endpoint;"
-                    + " --force-path-style=false turns it off).")
+            description = "Uses path-style instead of virtual-hosted addressing (default with --endpoint; disable with "
+                    + "--force-path-style=false).")
     private @Nullable Boolean pathStyle;
 
     @Option(
             names = "--key-file",
             paramLabel = "FILE",
-            description = "The key: 32 bytes, or base64 of them as a Secret has it (default: .davit/backup.key).")
+            description = "The encryption key: 32 bytes, raw or base64-encoded (default: .davit/backup.key).")
     private @Nullable Path keyFile;
 
-    @Option(names = "--password-file", paramLabel = "FILE", description = "The password, in place of a key.")
+    @Option(names = "--password-file", paramLabel = "FILE", description = "The encryption password, instead of a key.")
     private @Nullable Path passwordFile;
 
     @Option(
             names = "--kms-endpoint",
             paramLabel = "SOCKET",
-            description = "The socket of a KMS v2 plugin, such as unix:///run/kms.sock, in place of a key.")
+            description = "The socket of a KMS v2 plugin, such as unix:///run/kms.sock, instead of a key.")
     private @Nullable String kms;
 
     public Repository open() {
@@ -95,13 +100,13 @@ public final class RepositoryOption {
         if (location == null || !location.startsWith(S3)) {
             Path directory = location == null ? BackupFlags.USUAL_PLACE : Path.of(location);
             if (!Files.isDirectory(directory)) {
-                throw new Problem(directory + " is no directory: name the place of the backups with --location");
+                throw new Problem(directory + " is not a directory: specify the backup location with --location");
             }
             return new DirectoryPlace(directory);
         }
         String[] parts = location.substring(S3.length()).split("/", 2);
         if (parts[0].isEmpty()) {
-            throw new Problem("--location names no bucket: it must be like s3://bucket/prefix");
+            throw new Problem("--location has no bucket: use s3://BUCKET/PREFIX");
         }
         try {
             return new S3Place(configured(S3Bucket.named(parts[0]).withPrefix(parts.length == 2 ? parts[1] : "")));
@@ -142,7 +147,7 @@ public final class RepositoryOption {
             byte[] bytes = Files.readAllBytes(file);
             return Key.of(bytes.length == Key.LENGTH ? bytes : decoded(file));
         } catch (IOException e) {
-            throw new Problem("cannot read the key in " + file + ": name its file with --key-file", e);
+            throw new Problem("cannot read the key in " + file + ": specify the key file with --key-file", e);
         }
     }
 
@@ -156,6 +161,6 @@ public final class RepositoryOption {
         } catch (IllegalArgumentException e) {
             // said below
         }
-        throw new Problem(file + " has neither a key of " + Key.LENGTH + " bytes nor base64 of one");
+        throw new Problem(file + " must contain a key of " + Key.LENGTH + " bytes, raw or base64-encoded");
     }
 }

@@ -18,14 +18,14 @@ final class RunOption {
     @Parameters(
             index = "0",
             paramLabel = "BACKUP",
-            description = "The Backup's name; one of another namespace than default is named namespace/name.")
+            description = "The name of the Backup, or NAMESPACE/NAME outside the default namespace.")
     private String backup = "";
 
     @Parameters(
             index = "1",
             arity = "0..1",
             paramLabel = "RUN",
-            description = "The run's name (default: the newest verified one).")
+            description = "The name of the run (default: the newest verified run).")
     private @Nullable String run;
 
     @Spec(Spec.Target.MIXEE)
@@ -36,7 +36,7 @@ final class RunOption {
         String series = series(backup);
         List<Run> runs = repository.runsWithUntested(series);
         if (runs.isEmpty()) {
-            throw new Problem("there is no run of %s here: see davit backup list".formatted(series));
+            throw new Problem("no runs of %s found in this location: see davit backup list".formatted(series));
         }
         return runs;
     }
@@ -49,7 +49,7 @@ final class RunOption {
         return runs.stream()
                 .filter(each -> each.id().name().equals(name))
                 .findFirst()
-                .orElseThrow(() -> new Problem("there is no run \"%s\" of %s: see davit backup list"
+                .orElseThrow(() -> new Problem("run \"%s\" of %s not found: see davit backup list"
                         .formatted(name, runs.getFirst().id().series())));
     }
 

@@ -43,7 +43,8 @@ public final class RunTable {
                 Long.toString(run.entries()),
                 TextTable.size(run.bytes()),
                 TextTable.size(run.storedBytes()),
-                run.verification().map(RunTable::result).orElse("not tried") + (run.isPartial() ? " (partial)" : ""));
+                run.verification().map(RunTable::result).orElse("not verified")
+                        + (run.isPartial() ? " (partial)" : ""));
     }
 
     private static String result(Verification verification) {

@@ -8,7 +8,7 @@ import picocli.CommandLine.Spec;
 /** {@code davit etcd}: for the day on which an etcd cluster is lost. No cluster is needed, neither of etcd nor of Kubernetes. */
 @Command(
         name = "etcd",
-        description = "Lists the snapshots that there are of etcd, and restores them.",
+        description = "Lists and restores etcd snapshots.",
         mixinStandardHelpOptions = true,
         subcommands = {EtcdListCommand.class, EtcdRestoreCommand.class},
         synopsisSubcommandLabel = "COMMAND")
@@ -19,6 +19,6 @@ public final class EtcdCommand implements Runnable {
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "say what to do: list or restore");
+        throw new ParameterException(spec.commandLine(), "missing subcommand: list or restore");
     }
 }

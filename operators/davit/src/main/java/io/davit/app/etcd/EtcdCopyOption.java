@@ -25,8 +25,9 @@ final class EtcdCopyOption {
             index = "0",
             arity = "0..1",
             paramLabel = "SCHEDULE",
-            description = "The name of the EtcdSnapshotSchedule, or NAMESPACE/NAME; for an EtcdSnapshot without one"
-                    + " NAMESPACE/snapshot/NAME (default: the only one).")
+            description =
+                    "The name of the EtcdSnapshotSchedule, or NAMESPACE/NAME. For an unscheduled EtcdSnapshot, use "
+                            + "NAMESPACE/snapshot/NAME (default: the only schedule).")
     private @Nullable String schedule;
 
     @Parameters(
@@ -58,14 +59,15 @@ final class EtcdCopyOption {
         List<Run> runs = all(repository);
         Set<String> names = runs.stream().map(EtcdCopyOption::schedule).collect(Collectors.toCollection(TreeSet::new));
         if (schedule == null && names.size() > 1) {
-            throw new Problem("there are snapshots of several schedules: name one of " + String.join(", ", names));
+            throw new Problem(
+                    "the location has snapshots of several schedules: specify one of " + String.join(", ", names));
         }
         String wanted = schedule == null || schedule.contains("/") ? schedule : "default/" + schedule;
         return runs.stream()
                 .filter(run -> wanted == null || schedule(run).equals(wanted))
                 .findFirst()
                 .map(run -> run.id().series())
-                .orElseThrow(() -> new Problem("there are no snapshots of %s here: %s"
+                .orElseThrow(() -> new Problem("no snapshots of %s found in this location: %s"
                         .formatted(
                                 wanted == null ? "etcd" : wanted,
                                 repository.problems().stream()

@@ -36,11 +36,11 @@ import picocli.CommandLine.Spec;
 /** {@code davit etcd restore}: writes the data directory that a member of a new cluster starts from. */
 @Command(
         name = "restore",
-        description = "Writes the data directory of a member, with everything until the last change that was kept.",
+        description = "Writes the data directory of an etcd member from a snapshot and the changes recorded after it.",
         footer = {
             "",
             "For example: davit etcd restore --data-dir /var/lib/etcd",
-            "On each member of a larger cluster, with its own name:",
+            "On each member of a multi-member cluster, with that member's name:",
             "             davit etcd restore --data-dir /var/lib/etcd --name m1 \\",
             "               --initial-cluster m1=https://10.0.0.1:2380,m2=https://10.0.0.2:2380,m3=https://10.0.0.3:2380"
         },
@@ -57,30 +57,32 @@ final class EtcdRestoreCommand implements Runnable {
             names = "--data-dir",
             paramLabel = "DIR",
             required = true,
-            description = "As etcd's own: a directory without a folder named member; for a snapshot of davit up as its"
-                    + " own --data.")
+            description =
+                    "The etcd data directory, which must not contain a member directory yet. For a snapshot of the "
+                            + "embedded store, the --data directory of davit up.")
     private Path directory = Path.of(".");
 
-    @Option(names = "--name", paramLabel = "NAME", description = "As etcd's own (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--name",
+            paramLabel = "NAME",
+            description = "The member's name, as in etcd (default: ${DEFAULT-VALUE}).")
     private String name = "default";
 
     @Option(
             names = "--initial-cluster",
             paramLabel = "NAME=URL,…",
-            description = "As etcd's own: all members with their peer URLs (default: this one alone, on"
-                    + " http://localhost:2380).")
+            description =
+                    "All members and their peer URLs, as in etcd (default: only this member, at http://localhost:2380).")
     private @Nullable String members;
 
     @Option(
             names = "--initial-cluster-token",
             paramLabel = "TEXT",
-            description = "As etcd's own; the same for each member (default: made from the snapshot).")
+            description =
+                    "The cluster token, as in etcd. Must be the same for all members (default: derived from the snapshot).")
     private @Nullable String token;
 
-    @Option(
-            names = "--to-revision",
-            paramLabel = "NUMBER",
-            description = "Leaves out what was changed after this revision of etcd.")
+    @Option(names = "--to-revision", paramLabel = "NUMBER", description = "Omits the changes after this etcd revision.")
     private @Nullable Long until;
 
     @Option(
@@ -92,8 +94,8 @@ final class EtcdRestoreCommand implements Runnable {
     @Option(
             names = "--bump-revision",
             paramLabel = "NUMBER",
-            description = "By how much the revision is raised, so that no client sees one again that it has seen"
-                    + " (default: ${DEFAULT-VALUE}).")
+            description =
+                    "How much to increase the revision, so that clients never see a revision twice (default: ${DEFAULT-VALUE}).")
     private long raise = RestoredMember.USUAL_RAISE;
 
     @Spec
@@ -104,7 +106,7 @@ final class EtcdRestoreCommand implements Runnable {
         Logging.verbosity(0);
         if (raise < 1) {
             throw new ParameterException(
-                    spec.commandLine(), "--bump-revision must be 1 or more: revisions must never be seen again");
+                    spec.commandLine(), "--bump-revision must be at least 1, so that revisions are not reused");
         }
         Instant instant = instant();
         try (Repository repository = location.open()) {
@@ -124,10 +126,10 @@ final class EtcdRestoreCommand implements Runnable {
             out.printf(
                     "Restored revision %d from %s %s into %s%n",
                     restored.revision(), EtcdCopyOption.schedule(run), run.id().name(), directory);
-            out.printf("The cluster goes on from revision %d%n", restored.continued());
+            out.printf("The cluster continues from revision %d%n", restored.continued());
             if (cluster.peers().size() > 1) {
                 out.printf(
-                        "Restore each other member from the same: %s %s --to-revision %d%n",
+                        "Restore the other members to the same point: %s %s --to-revision %d%n",
                         EtcdCopyOption.schedule(run), run.id().name(), restored.revision());
             }
             out.flush();
@@ -155,7 +157,7 @@ final class EtcdRestoreCommand implements Runnable {
         if ((until != null && until != SnapshotFacts.of(run).revision()) || members != null) {
             throw new ParameterException(
                     spec.commandLine(),
-                    "%s is no snapshot of etcd, but of davit up: leave out --to-revision and --initial-cluster"
+                    "%s is a snapshot of Davit's embedded store, not of etcd: omit --to-revision and --initial-cluster"
                             .formatted(run.id().name()));
         }
         try (DataDirectory data = DataDirectory.open(directory, "--data-dir")) {
@@ -172,7 +174,7 @@ final class EtcdRestoreCommand implements Runnable {
                         run.id().name(),
                         directory);
                 if (restored.replaced() != null) {
-                    out.println("What was there before is kept in " + restored.replaced());
+                    out.println("The previous data was moved to " + restored.replaced());
                 }
                 out.flush();
             } finally {

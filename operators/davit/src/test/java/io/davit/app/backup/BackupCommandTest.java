@@ -56,11 +56,11 @@ class BackupCommandTest {
             client.resource(map("before")).create();
 
             assertThat(run("now", "nightly", "--kubeconfig", kubeconfig)).isZero();
-            assertThat(said.toString()).contains("Started nightly-", "objects are restored as they were");
+            assertThat(said.toString()).contains("Started nightly-", "objects were restored unchanged");
             client.resource(map("after")).update();
             assertThat(run("now", "nightly", "--kubeconfig", kubeconfig)).isZero();
             assertThat(run("now", "weekly", "--kubeconfig", kubeconfig)).isEqualTo(1);
-            assertThat(said.toString()).contains("there is no Backup \"weekly\" in the namespace default");
+            assertThat(said.toString()).contains("Backup \"weekly\" not found in namespace default");
         }
         assertThat(read("list")).isZero();
         assertThat(said.toString().lines())
@@ -77,7 +77,7 @@ class BackupCommandTest {
         String newest = newestRun();
         damageVerifications();
         assertThat(read("list")).isEqualTo(1);
-        assertThat(said.toString()).contains("not tried", "verifications/", "is not what was written");
+        assertThat(said.toString()).contains("not verified", "verifications/", "is damaged");
         assertThat(read("verify", "nightly")).isEqualTo(1);
         assertThat(said.toString()).contains("the newest run of default/nightly may be damaged", "verifications/");
         assertThat(read("verify", "nightly", newest)).isZero();
@@ -88,7 +88,7 @@ class BackupCommandTest {
                 .contains("text: \"after\"")
                 .doesNotContain("resourceVersion");
         assertThat(read("describe", "weekly")).isEqualTo(1);
-        assertThat(said.toString()).contains("there is no run of default/weekly here");
+        assertThat(said.toString()).contains("no runs of default/weekly found");
     }
 
     private static io.fabric8.kubernetes.api.model.ConfigMap map(String text) {

@@ -64,7 +64,7 @@ class ReleasedRepositoryTest {
     @Test
     void verifiesAndRestoresObjectsAndVolumeData() {
         assertThat(local("backup", "verify", "shop/nightly")).as("%s", said).isZero();
-        assertThat(said.toString()).contains("shop/nightly/nightly-1 is good: 6 objects");
+        assertThat(said.toString()).contains("shop/nightly/nightly-1 passed verification: 6 objects");
 
         Path files = temp.resolve("files");
         assertThat(local("backup", "restore", "shop/nightly", "--to", files.toString()))

@@ -103,10 +103,10 @@ class EtcdCommandTest {
         assertThat(run("restore", "--data-dir", data)).as(said.toString()).isZero();
         assertThat(said.toString())
                 .contains("Restored revision " + revision + " from shop/main first into " + data)
-                .contains("goes on from revision " + (revision + 1_000_000_000));
+                .contains("continues from revision " + (revision + 1_000_000_000));
         assertThat(temp.resolve("data/member/snap/db")).isNotEmptyFile();
         assertThat(run("restore", "--data-dir", data)).isEqualTo(1);
-        assertThat(said.toString()).contains("is there already: stop etcd and move it away");
+        assertThat(said.toString()).contains("already exists: stop etcd and move it aside");
     }
 
     /** Replaces the repository with one that release 1271ef77 wrote: a snapshot of revision 2, and changes up to 7. */
@@ -232,10 +232,10 @@ class EtcdCommandTest {
     void tellsWhatDoesNotFit() {
         String data = temp.resolve("data").toString();
         assertThat(run("restore", "other", "--data-dir", data)).isEqualTo(1);
-        assertThat(said.toString()).contains("there are no snapshots of default/other here");
+        assertThat(said.toString()).contains("no snapshots of default/other found");
         assertThat(run("restore", "--data-dir", data, "--initial-cluster", "m1=10.0.0.1"))
                 .isEqualTo(1);
-        assertThat(said.toString()).contains("'m1=10.0.0.1' names no member: write NAME=URL");
+        assertThat(said.toString()).contains("'m1=10.0.0.1' is not a valid member: use NAME=URL");
         assertThat(run("restore", "--data-dir", data, "--to-revision", "1")).isEqualTo(1);
         assertThat(said.toString()).contains("shop/main has no verified snapshot at or before revision 1");
         assertThat(run("restore", "--data-dir", data, "--bump-revision", "0")).isEqualTo(2);

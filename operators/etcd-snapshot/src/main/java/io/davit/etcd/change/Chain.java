@@ -82,7 +82,7 @@ public final class Chain {
         long number = numbers.last();
         Optional<byte[]> link = journal.read(List.of(number)).findFirst().orElseThrow();
         if (link.isEmpty()) {
-            LOG.warn("The changes after revision {} are damaged, and are taken from etcd again", number);
+            LOG.warn("The changes after revision {} are damaged; reading them from etcd again", number);
             mark(number + 1);
             journal.delete(List.of(number));
         }

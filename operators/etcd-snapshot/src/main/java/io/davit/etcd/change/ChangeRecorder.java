@@ -125,8 +125,7 @@ public final class ChangeRecorder implements AutoCloseable {
             backlog = backlog == 0 ? revision : backlog;
             refuseThePast(revision);
         } else if (System.nanoTime() - heard > SILENCE.toNanos()) {
-            throw new EtcdException(
-                    Reason.Unavailable, "etcd at %s does not answer any more".formatted(member.endpoint()));
+            throw new EtcdException(Reason.Unavailable, "etcd at %s stopped responding".formatted(member.endpoint()));
         } else {
             watch.askForProgress();
         }
@@ -154,7 +153,7 @@ public final class ChangeRecorder implements AutoCloseable {
         } else if (System.nanoTime() - level > BEHIND.toNanos()) {
             throw new EtcdException(
                     Reason.WentBack,
-                    "etcd at %s is at revision %d, and changes until %d are kept: it was restored from an earlier state"
+                    "etcd at %s is at revision %d, but changes up to %d are recorded: it was restored to an earlier state"
                             .formatted(member.endpoint(), revision, written));
         }
     }
@@ -165,7 +164,7 @@ public final class ChangeRecorder implements AutoCloseable {
         if (revision != seen && revision != seen + 1) {
             throw new EtcdException(
                     Reason.Gap,
-                    "etcd at %s has told of revision %d after %d: changes in between are missing"
+                    "etcd at %s sent revision %d after %d: the changes in between are missing"
                             .formatted(member.endpoint(), revision, seen));
         }
         if (revision != seen && size > LARGE) {
@@ -211,7 +210,7 @@ public final class ChangeRecorder implements AutoCloseable {
         if (!chain.add(new Link(written, last, complete, leases))) {
             throw new EtcdException(
                     Reason.Overtaken,
-                    "somebody else has kept the changes after revision %d already".formatted(written));
+                    "another writer has already recorded the changes after revision %d".formatted(written));
         }
         written = last;
         changes = new ArrayList<>(changes.subList(complete.size(), changes.size()));

@@ -14,7 +14,7 @@ public record RecoveryPoint(Run run, long revision) {
     }
 
     static String advice(Run run, long revision) {
-        return "To restore it and omit what followed, name snapshot %s and set --to-revision (spec.toRevision in an EtcdRestore) to %d"
+        return "To restore it and omit later changes, specify snapshot %s and set --to-revision (spec.toRevision in an EtcdRestore) to %d"
                 .formatted(run.id().name(), revision);
     }
 }

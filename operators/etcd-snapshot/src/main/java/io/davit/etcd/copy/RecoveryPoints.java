@@ -110,7 +110,7 @@ public final class RecoveryPoints {
         if (changes.last() < revision) {
             throw new EtcdException(
                     Reason.NoRevision,
-                    "revision %d cannot be restored from %s: it has %d to %d"
+                    "revision %d cannot be restored from %s, which covers revisions %d to %d"
                             .formatted(revision, run.id(), SnapshotFacts.of(run).revision(), atEnd(run, changes)));
         }
         return revision;

@@ -53,7 +53,7 @@ final class ScratchDirectory implements AutoCloseable {
         try (DirectoryStream<Path> found = Files.newDirectoryStream(parent, PREFIX + "*")) {
             for (Path directory : found) {
                 if (!OURS.contains(directory) && isLeft(directory.resolve(LOCK))) {
-                    LOG.info("Deletes {}, which a process has left that was killed", directory);
+                    LOG.info("Deleting {}, which a killed process left behind", directory);
                     Archive.delete(directory);
                 }
             }

@@ -53,10 +53,10 @@ public final class SnapshotCopies {
             Path file = folder.file(SNAPSHOT);
             MemberStatus status = member.status();
             Optional<String> history = history(id, member, status.clusterId());
-            member.saveSnapshot(file, bytes -> progress.accept("takes the snapshot: %d MB".formatted(bytes >> 20)));
-            progress.accept("compares the snapshot with etcd");
+            member.saveSnapshot(file, bytes -> progress.accept("taking the snapshot: %d MB".formatted(bytes >> 20)));
+            progress.accept("comparing the snapshot with etcd");
             Hashed hashed = compared(member, file);
-            progress.accept("keeps the snapshot");
+            progress.accept("storing the snapshot");
             try (RunWriter run = repository.begin(id);
                     InputStream content = Files.newInputStream(file)) {
                 run.add(SNAPSHOT, content);
@@ -100,7 +100,7 @@ public final class SnapshotCopies {
             if (RevisionHash.of(snapshot, hashed).hash() != hashed.hash()) {
                 throw new EtcdException(
                         Reason.Different,
-                        "the snapshot from %s has other keys than etcd itself at revision %d; compare the members with: etcdctl endpoint hashkv --cluster"
+                        "the hash of the snapshot from %s differs from etcd's at revision %d; compare the members with: etcdctl endpoint hashkv --cluster"
                                 .formatted(member.endpoint(), hashed.revision()));
             }
             return hashed;
@@ -127,7 +127,8 @@ public final class SnapshotCopies {
             try (EtcdDatabase snapshot = open(run, folder.file(SNAPSHOT))) {
                 long reached = Math.max(snapshot.revision(), changes.last());
                 if (reached != expected.revision()) {
-                    return result(false, 0, "it ends at revision %d of %d".formatted(reached, expected.revision()));
+                    return result(
+                            false, 0, "it ends at revision %d instead of %d".formatted(reached, expected.revision()));
                 }
                 new RestoredMember(snapshot, changes, ALONE, 0).write(MEMBER, data);
             }
@@ -137,11 +138,11 @@ public final class SnapshotCopies {
                         ? result(
                                 true,
                                 hash.writes(),
-                                "restored, with the hash that etcd had at revision " + expected.revision())
+                                "the restored hash matches etcd's at revision " + expected.revision())
                         : result(
                                 false,
                                 hash.writes(),
-                                "restored, it has another hash than etcd had at revision " + expected.revision());
+                                "the restored hash differs from etcd's at revision " + expected.revision());
             }
         } catch (RepositoryException | EtcdException e) {
             if (e instanceof RepositoryException broken && broken.reason() == RepositoryException.Reason.Unavailable) {
@@ -161,7 +162,7 @@ public final class SnapshotCopies {
             Entry entry = reader.entries()
                     .filter(each -> each.path().equals(SNAPSHOT))
                     .findFirst()
-                    .orElseThrow(() -> new EtcdException(Reason.NoSnapshot, run.id() + " is no snapshot of etcd"));
+                    .orElseThrow(() -> new EtcdException(Reason.NoSnapshot, run.id() + " is not an etcd snapshot"));
             try (InputStream content = reader.open(entry)) {
                 Files.copy(content, file);
             }
@@ -199,7 +200,7 @@ public final class SnapshotCopies {
             if (until.isPresent() && until.get() != revision) {
                 throw new EtcdException(
                         Reason.NoRevision,
-                        "revision %d cannot be restored from %s: it has %d to %d"
+                        "revision %d cannot be restored from %s, which covers revisions %d to %d"
                                 .formatted(until.get(), run.id(), first, revision));
             }
             long continued = new RestoredMember(snapshot, changes, cluster, raise).write(member, directory);

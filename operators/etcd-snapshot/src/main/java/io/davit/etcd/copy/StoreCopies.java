@@ -41,12 +41,12 @@ public final class StoreCopies {
     public Run take(RunId id, String objectUid, Consumer<String> progress) throws IOException {
         try (ScratchDirectory folder = ScratchDirectory.in(scratch);
                 RunWriter run = repository.begin(id)) {
-            progress.accept("takes the snapshot");
+            progress.accept("taking the snapshot");
             Path file = folder.file(SAVED);
             try (OutputStream out = Files.newOutputStream(file)) {
                 store.save(out);
             }
-            progress.accept("keeps the snapshot");
+            progress.accept("storing the snapshot");
             try (InputStream saved = Files.newInputStream(file)) {
                 run.add(SAVED, saved);
             }
@@ -70,7 +70,8 @@ public final class StoreCopies {
                     .equals(SnapshotFacts.of(run).hashed());
             return result(
                     same,
-                    "opened, with %s it had at revision %d".formatted(same ? "all that" : "other than", revision));
+                    "the restored data %s the store at revision %d"
+                            .formatted(same ? "matches" : "differs from", revision));
         } catch (RepositoryException | EtcdException e) {
             if (e instanceof RepositoryException broken && broken.reason() == RepositoryException.Reason.Unavailable) {
                 throw e;
@@ -88,8 +89,8 @@ public final class StoreCopies {
         Entry entry = run.entries()
                 .filter(each -> each.path().equals(SAVED))
                 .findFirst()
-                .orElseThrow(
-                        () -> new EtcdException(Reason.NoSnapshot, run.run().id() + " is no snapshot of a store"));
+                .orElseThrow(() -> new EtcdException(
+                        Reason.NoSnapshot, run.run().id() + " is not a snapshot of the embedded store"));
         return run.open(entry);
     }
 }

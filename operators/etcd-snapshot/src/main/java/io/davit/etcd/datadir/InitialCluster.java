@@ -33,7 +33,7 @@ public record InitialCluster(Map<String, List<String>> peers, String token) {
             if (equals < 1 || EtcdUrl.read(part.substring(equals + 1)).isEmpty()) {
                 throw new EtcdException(
                         Reason.InvalidCluster,
-                        "'%s' names no member: write NAME=URL, such as m1=https://10.0.0.1:2380".formatted(part));
+                        "'%s' is not a valid member: use NAME=URL, such as m1=https://10.0.0.1:2380".formatted(part));
             }
             peers.merge(part.substring(0, equals), List.of(part.substring(equals + 1)), (some, more) -> {
                 TreeSet<String> all = new TreeSet<>(some);

@@ -63,7 +63,7 @@ public final class RestoredMember {
                 .findFirst()
                 .orElseThrow(() -> new EtcdException(
                         Reason.InvalidCluster,
-                        "the cluster has no member '%s': it has %s"
+                        "member '%s' is not in the initial cluster, which has %s"
                                 .formatted(
                                         name, String.join(", ", cluster.peers().keySet()))));
         refuseUsed(directory);
@@ -89,7 +89,7 @@ public final class RestoredMember {
         if (Files.exists(member)) {
             throw new EtcdException(
                     Reason.NotEmpty,
-                    member + " is there already: stop etcd and move it away, or name another directory");
+                    member + " already exists: stop etcd and move it aside, or specify another directory");
         }
     }
 

@@ -60,14 +60,14 @@ public final class Upkeep {
             return new Result(seen, defragment(seen, floor), false);
         }
         if (!endNoSpace) {
-            throw new EtcdException(Reason.NoSpace, "etcd takes no writes, since a database has reached its quota");
+            throw new EtcdException(Reason.NoSpace, "etcd rejects writes, because a database has reached its quota");
         }
         return makeRoom(seen, noSpace);
     }
 
     private Result makeRoom(List<Seen> seen, List<Alarm> noSpace) {
         long before = largest(seen);
-        progress.accept("compacts, since etcd has no space left");
+        progress.accept("compacting, because of a NOSPACE alarm");
         compact(seen);
         int defragmented = defragment(seen, wasFull ? before / SHARE : 0);
         // Even if it stays full: somebody may have raised the quota.
@@ -88,7 +88,7 @@ public final class Upkeep {
         if (!corrupt.isEmpty()) {
             throw new EtcdException(
                     Reason.Corrupt,
-                    "the data of member %s differ from those of others: compare them with 'etcdctl endpoint hashkv --cluster', then remove it, empty its data directory and add it again"
+                    "the data of member %s differs from that of the other members: compare them with 'etcdctl endpoint hashkv --cluster', then remove the member, empty its data directory and add it again"
                             .formatted(String.join(", ", corrupt)));
         }
     }
@@ -102,7 +102,7 @@ public final class Upkeep {
         MemberStatus status = member.status();
         if (status.leaderId() == 0) {
             throw new EtcdException(
-                    Reason.Unavailable, "etcd at %s is cut off from its cluster".formatted(member.endpoint()));
+                    Reason.Unavailable, "etcd at %s is partitioned from its cluster".formatted(member.endpoint()));
         }
         return new Seen(member, status);
     }
@@ -126,7 +126,7 @@ public final class Upkeep {
         int count = 0;
         for (Seen each : order) {
             if (each.member().status().reclaimable() >= Math.max(1, least)) {
-                progress.accept("defragments " + each.member().endpoint());
+                progress.accept("defragmenting " + each.member().endpoint());
                 each.member().defragment();
                 each.member().status(); // it has to answer again before the next one stops to
                 count++;

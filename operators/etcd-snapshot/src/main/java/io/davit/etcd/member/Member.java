@@ -96,7 +96,7 @@ public final class Member implements AutoCloseable {
         if (secured && tls == null) {
             throw new EtcdException(
                     Reason.NoCertificates,
-                    endpoint + " needs certificates: name a Secret with ca.crt, tls.crt and tls.key");
+                    endpoint + " needs certificates: specify a Secret with ca.crt, tls.crt and tls.key");
         }
         ChannelCredentials credentials =
                 secured ? Objects.requireNonNull(tls).credentials() : InsecureChannelCredentials.create();
@@ -352,8 +352,8 @@ public final class Member implements AutoCloseable {
         };
         if (reason == Reason.Denied) {
             said += user == null
-                    ? "; name a Secret with the username and password of a user that has the role root"
-                    : "; check the password of user %s, and that it has the role root".formatted(user);
+                    ? "; specify a Secret with the username and password of a user with the root role"
+                    : "; check that user %s has the right password and the root role".formatted(user);
         }
         return new EtcdException(reason, "etcd at %s: %s".formatted(endpoint, said), status.asRuntimeException());
     }

@@ -31,8 +31,7 @@ public record Tls(byte[] authority, Optional<Credential> user) {
                     authority,
                     certificate.length == 0 ? Optional.empty() : Optional.of(Credential.fromPem(certificate, key)));
         } catch (GeneralSecurityException | RuntimeException e) {
-            throw new EtcdException(
-                    Reason.InvalidCertificate, "the certificates for etcd cannot be used: " + e.getMessage(), e);
+            throw new EtcdException(Reason.InvalidCertificate, "invalid etcd certificates: " + e.getMessage(), e);
         }
     }
 
@@ -47,8 +46,7 @@ public record Tls(byte[] authority, Optional<Credential> user) {
             }
             return tls.build();
         } catch (IOException e) {
-            throw new EtcdException(
-                    Reason.InvalidCertificate, "the certificates for etcd cannot be used: " + e.getMessage(), e);
+            throw new EtcdException(Reason.InvalidCertificate, "invalid etcd certificates: " + e.getMessage(), e);
         }
     }
 }

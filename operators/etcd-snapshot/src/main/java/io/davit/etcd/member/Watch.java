@@ -103,19 +103,19 @@ public final class Watch implements AutoCloseable {
         if (answer.getCompactRevision() != 0) {
             throw new EtcdException(
                     Reason.Compacted,
-                    "etcd at %s has compacted revision %d, so changes before it are gone"
+                    "etcd at %s has compacted revision %d, so earlier changes are no longer available"
                             .formatted(member.endpoint(), answer.getCompactRevision()));
         }
         if (answer.getCanceled()) {
             throw new EtcdException(
                     Reason.Refused,
-                    "etcd at %s has ended the watch: %s".formatted(member.endpoint(), answer.getCancelReason()));
+                    "etcd at %s canceled the watch: %s".formatted(member.endpoint(), answer.getCancelReason()));
         }
         return answer;
     }
 
     @Override
     public void close() {
-        call.cancel("not needed any more", null);
+        call.cancel("watch closed", null);
     }
 }

@@ -8,6 +8,9 @@ class ChartTest extends ChartContract {
     static final Path CHART = Path.of("../../charts/etcd-snapshot");
 
     ChartTest() {
-        super(CHART, "1.30", "Takes etcd snapshots with point-in-time recovery, and verifies each with a test restore.");
+        super(
+                CHART,
+                "1.30",
+                "Takes etcd snapshots with point-in-time recovery, and verifies each with a test restore.");
     }
 }

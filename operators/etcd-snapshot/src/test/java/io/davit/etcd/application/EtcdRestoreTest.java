@@ -159,7 +159,8 @@ class EtcdRestoreTest {
             cluster.awaitReady(
                     cluster.<EtcdMaintenance>apply(object.formatted("EtcdMaintenance", "right", etcd.url())));
             EtcdSnapshot wrong = cluster.apply(object.formatted("EtcdSnapshot", "wrong", etcd.url()));
-            assertThat(cluster.awaitReason(wrong, "Denied").getMessage()).contains("check the password of user root");
+            assertThat(cluster.awaitReason(wrong, "Denied").getMessage())
+                    .contains("check that user root has the right password");
         }
     }
 
@@ -202,7 +203,7 @@ class EtcdRestoreTest {
 
             EtcdRestore restore = cluster.apply(restore("third", more));
             assertThat(cluster.awaitReason(restore, "OtherLearner").getMessage())
-                    .contains("one new member at a time");
+                    .contains("one learner at a time");
             assertThat(first.members()).contains(lost);
             first.remove(other);
             assertThat(cluster.awaitReason(restore, "NotStarted").getMessage())
@@ -222,7 +223,8 @@ class EtcdRestoreTest {
                     "--initial-cluster-state=existing",
                     "--heartbeat-interval=100",
                     "--election-timeout=1000")) {
-                assertThat(cluster.awaitReady(restore).getStatus().progress()).contains("has all data, and a vote");
+                assertThat(cluster.awaitReady(restore).getStatus().progress())
+                        .contains("has caught up and is a voting member");
                 assertThat(first.members()).hasSize(3).noneMatch(ListedMember::learner);
                 assertThat(anew.url()).isNotNull();
             }
@@ -250,9 +252,9 @@ class EtcdRestoreTest {
     @Test
     void saysWhatAnEtcdRestoreNeeds(TestCluster cluster) {
         assertThatThrownBy(() -> cluster.apply(restore("wrong", "members: [{name: a, peerURLs: [x]}]")))
-                .hasMessageContaining("name a schedule or a snapshot");
+                .hasMessageContaining("specify either schedule or snapshot");
         assertThatThrownBy(() -> cluster.apply(restore("wrong", "schedule: main, members: [{name: a, peerURLs: [x]}]")))
-                .hasMessageContaining("each with claimName");
+                .hasMessageContaining("every member needs a claimName");
         EtcdRestore none = cluster.apply(
                 restore("none", "schedule: never, members: [{name: a, peerURLs: ['http://a:2380'], claimName: a}]"));
         assertThat(cluster.awaitReason(none, "NoSnapshot").getMessage()).contains("see davit etcd list");

@@ -96,8 +96,7 @@ class EtcdSnapshotOperatorTest {
         assertThat(taken.getStatus().verification())
                 .extracting(BackupRun.Verification::message)
                 .asString()
-                .contains("the hash that etcd had at revision "
-                        + taken.getStatus().revision());
+                .contains("hash matches etcd's at revision " + taken.getStatus().revision());
     }
 
     @Test

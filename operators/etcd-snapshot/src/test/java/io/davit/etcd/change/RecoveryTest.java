@@ -49,7 +49,8 @@ class RecoveryTest {
 
     private static final String SERIES = "shop/etcd/main";
     private static final RecoveryTarget LATEST = new RecoveryTarget(null, null, null);
-    private static final Pattern INTACT = Pattern.compile("last intact revision is (\\d+)\\..* name snapshot (\\S+)");
+    private static final Pattern INTACT =
+            Pattern.compile("last intact revision is (\\d+)\\..* specify snapshot (\\S+)");
     private static final long SEED = Long.getLong("davit.etcd.seed", 1);
 
     private final Random random = new Random(SEED);

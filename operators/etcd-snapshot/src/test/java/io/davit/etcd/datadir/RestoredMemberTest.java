@@ -74,8 +74,9 @@ class RestoredMemberTest {
         Files.createDirectories(folder.resolve("member"));
         try (EtcdDatabase snapshot = EtcdDatabase.open(Files.createFile(folder.resolve("empty")))) {
             RestoredMember member = new RestoredMember(snapshot, Changes.NONE, ALONE, 1000);
-            assertThatThrownBy(() -> member.write("m1", folder)).hasMessageContaining("is there already");
-            assertThatThrownBy(() -> member.write("m2", folder)).hasMessageContaining("no member 'm2': it has m1");
+            assertThatThrownBy(() -> member.write("m1", folder)).hasMessageContaining("already exists");
+            assertThatThrownBy(() -> member.write("m2", folder))
+                    .hasMessageContaining("member 'm2' is not in the initial cluster, which has m1");
         }
     }
 }

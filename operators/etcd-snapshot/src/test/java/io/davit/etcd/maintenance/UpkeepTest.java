@@ -38,7 +38,7 @@ class UpkeepTest {
             List<String> done = new ArrayList<>();
             Upkeep.Result result = new Upkeep(List.of(member), 1L << 40, true, false, done::add).run();
 
-            assertThat(done).containsExactly("compacts, since etcd has no space left", "defragments " + etcd.url());
+            assertThat(done).containsExactly("compacting, because of a NOSPACE alarm", "defragmenting " + etcd.url());
             assertThat(result.members().getFirst().status().size()).isLessThan(1_000_000);
             assertThat(result.isFull()).isFalse();
             assertThat(member.alarms()).isEmpty();
@@ -66,7 +66,7 @@ class UpkeepTest {
             keys = fill(etcd, keys);
             List<String> done = new ArrayList<>();
             assertThat(upkeep(member, true, done).isFull()).isTrue();
-            assertThat(done).containsExactly("compacts, since etcd has no space left");
+            assertThat(done).containsExactly("compacting, because of a NOSPACE alarm");
 
             fill(etcd, keys);
             etcd.run("del", "--prefix", "key");
@@ -78,7 +78,7 @@ class UpkeepTest {
                 isWritten(etcd, "one more");
             }
             assertThat(still).isFalse();
-            assertThat(done).contains("defragments " + etcd.url());
+            assertThat(done).contains("defragmenting " + etcd.url());
         }
     }
 

@@ -109,7 +109,7 @@ class AuthenticationTest {
             root.catchUp();
             for (Member member : List.of(nobody, guest, wrong)) {
                 assertThatThrownBy(member::catchUp)
-                        .hasMessageContaining("role root")
+                        .hasMessageContaining("root role")
                         .hasMessageNotContaining("guessed")
                         .isInstanceOfSatisfying(
                                 EtcdException.class, e -> assertThat(e.reason()).isEqualTo(Reason.Denied));

@@ -54,17 +54,17 @@ final class PodAdmission {
         String advice;
         if (quota || limitRange) {
             advice =
-                    "Make room for one more pod in the namespace's ResourceQuota and LimitRange, or change dataMover.resources in the chart";
+                    "Allow one more pod in the namespace's ResourceQuota and LimitRange, or change dataMover.resources in the chart";
         } else if (user == null) {
             advice =
-                    "The pod has to run as root, because the user who owns the files is not known. Allow that until it has finished:"
-                            + " the baseline Pod Security Standard is enough";
+                    "The pod must run as root, because the owner of the files is unknown. Allow the baseline Pod Security"
+                            + " Standard until it has finished";
         } else {
             advice = "Exempt pods with the label " + Pods.OWN + " from the policy";
         }
         throw new BackupException(
                 "PodRejected",
-                "namespace %s rejects the pod that transfers the data: %s. %s"
+                "namespace %s rejects the data mover pod: %s. %s"
                         .formatted(rejected.getMetadata().getNamespace(), message, advice));
     }
 

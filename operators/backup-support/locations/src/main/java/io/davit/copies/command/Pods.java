@@ -103,7 +103,7 @@ public final class Pods {
             if (System.nanoTime() > end) {
                 throw new BackupException(
                         "NoReadyPod",
-                        "no pod in %s with the labels %s is ready, so the command can run in none"
+                        "cannot run the command: no pod in namespace %s with the labels %s is ready"
                                 .formatted(namespace, Selectors.format(selector)));
             }
             pause();
@@ -180,7 +180,7 @@ public final class Pods {
             TimeUnit.MILLISECONDS.sleep(500);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new BackupException("Interrupted", "stopped while waiting for a pod", e);
+            throw new BackupException("Interrupted", "interrupted while waiting for a pod", e);
         }
     }
 
@@ -226,7 +226,7 @@ public final class Pods {
             }
             throw new BackupException(
                     "PodNotStarted",
-                    "pod %s/%s does not start: %s"
+                    "pod %s/%s did not start: %s"
                             .formatted(
                                     made.getMetadata().getNamespace(),
                                     made.getMetadata().getName(),
@@ -357,7 +357,7 @@ public final class Pods {
 
     private static String why(Pod pod) {
         if (pod.getStatus() == null) {
-            return "nothing is known of it";
+            return "it has no status";
         }
         if (pod.getStatus().getMessage() != null) {
             return pod.getStatus().getMessage();

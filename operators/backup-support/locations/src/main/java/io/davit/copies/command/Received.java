@@ -72,7 +72,7 @@ final class Received extends InputStream {
                 wait();
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
-                throw new InterruptedIOException("interrupted while a command ran");
+                throw new InterruptedIOException("interrupted while running a command");
             }
         }
         ByteBuffer first = waiting.peek();

@@ -111,7 +111,7 @@ public final class RunningCommand implements AutoCloseable {
     private static String why(Throwable cause) {
         return switch (cause) {
             case WebSocketHandshakeException refused ->
-                "the API server answers with HTTP status "
+                "the API server responded with HTTP status "
                         + refused.getResponse().code();
             case TimeoutException _ -> "there was no answer for %d seconds".formatted(SECONDS_TO_START);
             default -> cause.toString();
@@ -177,12 +177,12 @@ public final class RunningCommand implements AutoCloseable {
 
         @Override
         public void onClose(WebSocket from, int code, String reason) {
-            end(name + ": the connection ended before the command did");
+            end(name + ": the connection closed before the command finished");
         }
 
         @Override
         public void onError(WebSocket from, Throwable error) {
-            end(name + ": the connection broke before the command ended: " + error.getMessage());
+            end(name + ": the connection failed before the command finished: " + error.getMessage());
         }
     }
 
@@ -199,7 +199,7 @@ public final class RunningCommand implements AutoCloseable {
             }
             return name + " failed: " + outcome(read, command) + (said.isEmpty() ? "" : ": " + said);
         } catch (IOException e) {
-            return name + " ended in an unknown way";
+            return name + " exited without a status";
         }
     }
 
@@ -244,7 +244,7 @@ public final class RunningCommand implements AutoCloseable {
             }
             if (outcome.isDone() || !open.send(message.flip())) {
                 String why = outcome.getNow(null);
-                throw new IOException(why == null ? name + " ended before it had read everything" : why);
+                throw new IOException(why == null ? name + " exited before reading all its input" : why);
             }
         }
 

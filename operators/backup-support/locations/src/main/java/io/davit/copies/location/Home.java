@@ -22,8 +22,8 @@ public record Home(@Nullable Path root, @Nullable Path keyFile) {
         if (root == null) {
             throw new BackupException(
                     "NoLocation",
-                    "the operator has no place of its own for backups: name a BackupLocation in spec.locationRef,"
-                            + " or set davit.backup.directory (davit.etcd-snapshot.directory for the etcd snapshot operator)");
+                    "the operator has no default backup location: specify a BackupLocation in spec.locationRef, or set "
+                            + "davit.backup.directory (davit.etcd-snapshot.directory for the etcd snapshot operator)");
         }
         return root;
     }
@@ -43,6 +43,7 @@ public record Home(@Nullable Path root, @Nullable Path keyFile) {
         } catch (InvalidPathException e) {
             // said below
         }
-        throw new BackupException("InvalidPath", "spec.directory.path must be a path such as team-a, without '..'");
+        throw new BackupException(
+                "InvalidPath", "spec.directory.path must be a relative path without '..', such as team-a");
     }
 }

@@ -38,7 +38,7 @@ final class Keys {
     private static final String KEY = "key";
     private static final String PASSWORD = "password";
     private static final String SAVE =
-            "%s has the key of the backups here: save it elsewhere, too, since nobody can read them without it";
+            "%s contains the backup encryption key: save it elsewhere, because the backups cannot be read without it";
 
     private final ApiClient api;
     private final EventRecorder events;
@@ -137,7 +137,7 @@ final class Keys {
             }
             return Key.of(Files.readAllBytes(file));
         } catch (IOException | IllegalArgumentException e) {
-            throw new BackupException("NoKey", "the key in %s cannot be used: %s".formatted(file, e.getMessage()), e);
+            throw new BackupException("NoKey", "cannot use the key in %s: %s".formatted(file, e.getMessage()), e);
         }
     }
 
@@ -150,7 +150,7 @@ final class Keys {
             Files.write(whole, Key.random());
             Files.createLink(file, whole);
         } catch (FileAlreadyExistsException e) {
-            LOG.debug("Somebody else made {} meanwhile", file);
+            LOG.debug("{} was created concurrently", file);
         } finally {
             Files.delete(whole);
         }

@@ -141,7 +141,8 @@ public final class Locations {
         }
         throw new BackupException(
                 "NoCopies",
-                "BackupLocation %s is a Git repository: its files are the copy".formatted(Resources.name(location)));
+                "BackupLocation %s is a Git repository, which supports only exporting objects"
+                        .formatted(Resources.name(location)));
     }
 
     private Place s3(BackupLocation location, BackupLocation.S3 settings) {

@@ -251,17 +251,19 @@ public final class DirectoryPlace implements Place {
                 : String.valueOf(cause.getMessage());
         String failed = "cannot " + verb + " " + file + ": ";
         return switch (cause) {
-            case NoSuchFileException _ -> new RepositoryException(Reason.Missing, file + " is not there", cause);
+            case NoSuchFileException _ -> new RepositoryException(Reason.Missing, file + " is missing", cause);
             case AccessDeniedException _ ->
                 new RepositoryException(
-                        Reason.Denied, failed + "permission denied; let the operator's user own the directory", cause);
+                        Reason.Denied,
+                        failed + "permission denied; make the operator's user the owner of the directory",
+                        cause);
             case DirectoryNotEmptyException _ ->
                 new RepositoryException(Reason.Damaged, failed + "it is a directory", cause);
             default -> {
                 String lower = reason.toLowerCase(Locale.ROOT);
                 yield lower.contains("space") || lower.contains("quota exceeded")
                         ? new RepositoryException(
-                                Reason.NoSpace, failed + reason + "; make the volume larger, or keep fewer runs", cause)
+                                Reason.NoSpace, failed + reason + "; expand the volume, or keep fewer runs", cause)
                         : new RepositoryException(Reason.Unavailable, failed + reason, cause);
             }
         };

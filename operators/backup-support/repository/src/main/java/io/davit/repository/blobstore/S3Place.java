@@ -246,8 +246,9 @@ public final class S3Place implements Place {
             return String.valueOf(cause.getMessage()).contains("credentials")
                     ? new RepositoryException(
                             Reason.Denied,
-                            failed + "there are no credentials; set spec.s3.secretRef of the BackupLocation, or for the"
-                                    + " command line configure them as for the AWS CLI (" + cause.getMessage() + ")",
+                            failed
+                                    + "no credentials found; set spec.s3.secretRef in the BackupLocation, or configure them as for the AWS CLI ("
+                                    + cause.getMessage() + ")",
                             cause)
                     : new RepositoryException(
                             Reason.Unavailable,
@@ -257,25 +258,25 @@ public final class S3Place implements Place {
         String code = answer.awsErrorDetails() == null
                 ? ""
                 : String.valueOf(answer.awsErrorDetails().errorCode());
-        String said = "the server answered " + answer.statusCode() + " " + code;
+        String said = "the server responded with " + answer.statusCode() + " " + code;
         return switch (answer.statusCode()) {
             case NOT_FOUND ->
                 code.equals("NoSuchBucket")
                         ? new RepositoryException(
-                                Reason.Missing, "there is no bucket " + bucket.name() + "; make it first", cause)
-                        : new RepositoryException(Reason.Missing, this + "/" + name + " is not there", cause);
+                                Reason.Missing, "bucket " + bucket.name() + " does not exist; create it first", cause)
+                        : new RepositoryException(Reason.Missing, this + "/" + name + " is missing", cause);
             case 400, 401, 403 ->
                 code.contains("Quota")
                         ? new RepositoryException(
                                 Reason.NoSpace, failed + said + "; raise the quota, or keep fewer runs", cause)
                         : new RepositoryException(
-                                Reason.Denied, failed + said + "; check the credentials, and what they allow", cause);
+                                Reason.Denied, failed + said + "; check the credentials and their permissions", cause);
             case MOVED_PERMANENTLY ->
                 new RepositoryException(
                         Reason.Denied, failed + said + "; the bucket is not in the region " + bucket.region(), cause);
             case INSUFFICIENT_STORAGE ->
                 new RepositoryException(
-                        Reason.NoSpace, failed + said + "; make room on the server, or keep fewer runs", cause);
+                        Reason.NoSpace, failed + said + "; free up space on the server, or keep fewer runs", cause);
             default ->
                 new RepositoryException(
                         Reason.Unavailable, failed + said + " " + attempts + " times; try again later", cause);

@@ -43,7 +43,7 @@ public final class Documents {
             throw new RepositoryException(
                     Reason.Damaged,
                     place + "/" + name + " has format " + format
-                            + ", which this version does not know; use a newer one");
+                            + ", which this version does not support; upgrade Davit");
         }
         return document;
     }

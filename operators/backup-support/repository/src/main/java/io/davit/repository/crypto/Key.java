@@ -52,8 +52,8 @@ public final class Key {
     /** @param key 32 random bytes */
     public static Key of(byte[] key) {
         if (key.length != LENGTH) {
-            throw new IllegalArgumentException("the key has " + key.length + " bytes; it needs " + LENGTH
-                    + ", such as of: openssl rand " + LENGTH);
+            throw new IllegalArgumentException("the key has " + key.length + " bytes, but must have " + LENGTH
+                    + "; generate one with: openssl rand " + LENGTH);
         }
         byte[] own = key.clone();
         return new Key("key", new Wrapper() {
@@ -72,7 +72,7 @@ public final class Key {
     /** Any text of 12 characters or more. It is made slow to guess, so opening takes a moment. */
     public static Key ofPassword(String password) {
         if (password.length() < SHORTEST_PASSWORD) {
-            throw new IllegalArgumentException("the password has " + password.length() + " characters; it needs "
+            throw new IllegalArgumentException("the password has " + password.length() + " characters, but must have "
                     + SHORTEST_PASSWORD + " or more");
         }
         Map<String, Key> stretched = new ConcurrentHashMap<>();

@@ -38,9 +38,8 @@ public final class KeyFiles {
         if (!place.list(Prefixes.PACKS).isEmpty() && !exist()) {
             throw new RepositoryException(
                     Reason.Missing,
-                    place + " has no " + FOLDER
-                            + " any more, without which nothing in it can be read; restore that folder"
-                            + " from a copy, or name an empty place");
+                    place + " is missing " + FOLDER
+                            + ", which is required to read it; recover that directory from a replica, or use an empty location");
         }
         place.create(FIRST, key.wrap(Key.random()));
         place.create(SECOND, place.read(FIRST));
@@ -77,15 +76,14 @@ public final class KeyFiles {
         GeneralSecurityException cause = problem.orElse(null);
         throw damage.orElseGet(() -> new RepositoryException(
                 Reason.WrongKey,
-                "the repository in " + place + " does not open with this key; give the one that it was made with",
+                "the repository in " + place + " cannot be opened with this key; use the key that it was created with",
                 cause));
     }
 
     private RepositoryException damaged(String name, RuntimeException cause) {
         return new RepositoryException(
                 Reason.Damaged,
-                place + "/" + name + " is not what was written, and no other file there opens with this key;"
-                        + " restore it from a copy",
+                place + "/" + name + " is damaged, and no other key file matches this key; recover it from a replica",
                 cause);
     }
 

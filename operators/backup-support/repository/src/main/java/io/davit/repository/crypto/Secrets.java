@@ -43,8 +43,8 @@ public final class Secrets {
         } catch (GeneralSecurityException e) {
             throw new RepositoryException(
                     Reason.Damaged,
-                    place + "/" + name + " is not what was written (it has " + sealed.length
-                            + " bytes now); bring it back from a copy, or delete it",
+                    place + "/" + name + " is damaged (its size is " + sealed.length
+                            + " bytes); recover it from a replica, or delete it",
                     e);
         }
     }

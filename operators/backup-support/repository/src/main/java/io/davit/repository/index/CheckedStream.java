@@ -34,7 +34,8 @@ public final class CheckedStream extends FilterInputStream {
         } else if (read < 0 && !checked) {
             if (!Hash.of(digest).equals(item.hash())) {
                 throw new RepositoryException(
-                        Reason.Damaged, "the content of " + item.path() + " is not what was written; make a new run");
+                        Reason.Damaged,
+                        "the content of " + item.path() + " is damaged: its hash does not match; take a new backup");
             }
             checked = true;
         }

@@ -72,7 +72,7 @@ public final class ListReader {
         }
         Location before = location;
         if (before == null) {
-            throw new IOException("the first location follows none");
+            throw new IOException("the first chunk location is relative to a missing predecessor");
         }
         if (kind == ListWriter.SAME_PACK) {
             int offset = before.offset() + before.length() + in.readSInt32();
@@ -88,8 +88,7 @@ public final class ListReader {
         } catch (IOException | StringIndexOutOfBoundsException e) {
             throw new RepositoryException(
                     Reason.Damaged,
-                    "a list of the run is not one that this version can read (" + e.getMessage()
-                            + "); use the newest one",
+                    "this version cannot read the run's index (" + e.getMessage() + "); upgrade Davit",
                     e);
         }
     }

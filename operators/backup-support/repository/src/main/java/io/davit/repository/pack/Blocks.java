@@ -87,13 +87,16 @@ public final class Blocks {
         String file = chunk.pack().file();
         byte[] stored = place.read(file, chunk.offset(), chunk.length());
         if (stored.length < chunk.length()) {
-            throw damaged(file, "it was cut: it ends before byte " + (chunk.offset() + chunk.length()), null);
+            throw damaged(file, "it is truncated before byte " + (chunk.offset() + chunk.length()), null);
         }
         try {
             byte[] packed = Frames.open(keyOf(chunk.pack()), chunk.offset(), stored);
             return Zstd.decompress(packed, (int) Zstd.getFrameContentSize(packed));
         } catch (GeneralSecurityException | ZstdException e) {
-            throw damaged(file, "its " + chunk.length() + " bytes from " + chunk.offset() + " on are others", e);
+            throw damaged(
+                    file,
+                    "the " + chunk.length() + " bytes at offset " + chunk.offset() + " fail the integrity check",
+                    e);
         }
     }
 
@@ -105,8 +108,8 @@ public final class Blocks {
         }
         return new RepositoryException(
                 Reason.Damaged,
-                place + "/" + file + " is not what was written: " + how
-                        + "; runs that need it are lost unless the file is brought back, so make a new run",
+                place + "/" + file + " is damaged: " + how
+                        + "; the runs that need it cannot be restored unless the file is recovered, so take a new backup",
                 cause);
     }
 

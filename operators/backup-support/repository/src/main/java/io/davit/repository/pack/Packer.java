@@ -164,7 +164,7 @@ public final class Packer implements AutoCloseable {
             if (!place.create(file, content)) {
                 throw new RepositoryException(
                         Reason.Exists,
-                        place + "/" + file + " is there already, though its name is random; start the run again");
+                        place + "/" + file + " already exists, although its name is random; retry the run");
             }
         });
     }

@@ -19,6 +19,6 @@ public final class Placed {
     }
 
     public Location location() {
-        return Objects.requireNonNull(location, "its block was not written yet");
+        return Objects.requireNonNull(location, "its block has not been written yet");
     }
 }

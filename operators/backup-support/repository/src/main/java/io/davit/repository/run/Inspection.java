@@ -57,8 +57,8 @@ public final class Inspection {
             problems.add(new RepositoryException(
                     size == null ? Reason.Missing : Reason.Damaged,
                     place + "/" + file
-                            + (size == null ? " is not there" : " has " + size + " bytes of " + pack.stored())
-                            + ", and the run " + run + " needs it; bring it back from a copy, or make a new run"));
+                            + (size == null ? " is missing" : " has " + size + " bytes instead of " + pack.stored())
+                            + ", and run " + run + " needs it; recover it from a replica, or take a new backup"));
         }
     }
 }

@@ -177,9 +177,9 @@ public final class Writer implements RunWriter {
             decided = false;
             throw new RepositoryException(
                     Reason.Abandoned,
-                    "the run " + id
-                            + " was given up: it was started again, or it did nothing for too long; start it again if"
-                            + " there is no other");
+                    "run " + id
+                            + " was abandoned, because it was started again or was idle for too long; retry it unless another "
+                            + "attempt is running");
         }
         tidy(() -> Mark.remove(place, slot));
         return run;

@@ -21,7 +21,7 @@ public class MemoryPlace implements Place {
     public byte[] read(String name) {
         byte[] content = files.get(name);
         if (content == null) {
-            throw new RepositoryException(Reason.Missing, this + "/" + name + " is not there");
+            throw new RepositoryException(Reason.Missing, this + "/" + name + " is missing");
         }
         return content.clone();
     }

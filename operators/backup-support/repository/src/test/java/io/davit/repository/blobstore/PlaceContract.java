@@ -87,7 +87,7 @@ abstract class PlaceContract {
         assertThatThrownBy(() -> place.read("runs/b"))
                 .isInstanceOfSatisfying(
                         RepositoryException.class, e -> assertThat(e.reason()).isEqualTo(Reason.Missing))
-                .hasMessage(place + "/runs/b is not there");
+                .hasMessage(place + "/runs/b is missing");
         assertThatThrownBy(() -> place.read("packs/b", 0, 10)).isInstanceOf(RepositoryException.class);
     }
 

@@ -37,10 +37,10 @@ class S3FailureTest {
     @CsvSource({
         "403 AccessDenied, Denied, check the credentials",
         "403 QuotaExceeded, NoSpace, raise the quota",
-        "404 NoSuchBucket, Missing, there is no bucket bucket; make it first",
-        "404 NoSuchKey, Missing, s3://bucket/runs/a is not there",
+        "404 NoSuchBucket, Missing, bucket bucket does not exist; create it first",
+        "404 NoSuchKey, Missing, s3://bucket/runs/a is missing",
         "503 SlowDown, Unavailable, try again later",
-        "507 InsufficientStorage, NoSpace, make room on the server"
+        "507 InsufficientStorage, NoSpace, free up space on the server"
     })
     void failuresSayWhatHelps(String answer, Reason reason, String help) {
         server.failures.addAll(Collections.nCopies(ATTEMPTS, answer));
