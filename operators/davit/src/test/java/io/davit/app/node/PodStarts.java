@@ -1,7 +1,9 @@
 package io.davit.app.node;
 
 import io.davit.containers.cri.Cri;
-import io.davit.containers.cri.Message;
+import io.davit.containers.cri.CriProto.ContainerConfig;
+import io.davit.containers.cri.CriProto.Mount;
+import io.davit.containers.cri.CriProto.PodSandboxConfig;
 import io.davit.containers.pods.Security;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
@@ -110,35 +112,42 @@ public final class PodStarts {
     private static long direct(Cri cri, String name) throws IOException {
         Path files = Files.createDirectories(Path.of("files")).toAbsolutePath();
         String file = Files.writeString(files.resolve("file"), "").toString();
-        List<Message> mounts = List.of(
-                new Message()
-                        .text(1, "/var/run/secrets/kubernetes.io/serviceaccount")
-                        .text(2, files.toString())
-                        .flag(3, true),
-                new Message().text(1, "/dev/termination-log").text(2, file),
-                new Message().text(1, "/etc/hosts").text(2, file));
+        List<Mount> mounts = List.of(
+                Mount.newBuilder()
+                        .setContainerPath("/var/run/secrets/kubernetes.io/serviceaccount")
+                        .setHostPath(files.toString())
+                        .setReadonly(true)
+                        .build(),
+                Mount.newBuilder()
+                        .setContainerPath("/dev/termination-log")
+                        .setHostPath(file)
+                        .build(),
+                Mount.newBuilder()
+                        .setContainerPath("/etc/hosts")
+                        .setHostPath(file)
+                        .build());
         Pod pod = pod(name);
         Security security = new Security(pod, files);
-        Message resolver = new Message().texts(1, List.of("10.0.0.10")).texts(2, List.of("svc.cluster.local"));
-        Message resources = new Message().number(1, 100_000).number(3, 2).number(5, 1_000);
-        Message sandbox = new Message()
-                .message(1, new Message().text(1, name).text(2, name).text(3, "bench"))
-                .text(2, name)
-                .text(3, Path.of("logs").toAbsolutePath().toString())
-                .message(4, resolver)
-                .message(8, new Message().text(1, System.getenv("TEST_CGROUP")).message(2, security.ofSandbox()));
+        var config = PodSandboxConfig.newBuilder()
+                .setHostname(name)
+                .setLogDirectory(Path.of("logs").toAbsolutePath().toString());
+        config.getMetadataBuilder().setName(name).setUid(name).setNamespace("bench");
+        config.getDnsConfigBuilder().addServers("10.0.0.10").addSearches("svc.cluster.local");
+        config.getLinuxBuilder()
+                .setCgroupParent(System.getenv().getOrDefault("TEST_CGROUP", ""))
+                .setSecurityContext(security.ofSandbox());
+        PodSandboxConfig sandbox = config.build();
         long start = System.nanoTime();
         String id = cri.runSandbox(sandbox, "");
         cri.address(id);
         Cri.Image image = cri.image(IMAGE).orElseThrow();
-        Message settings = security.of(pod.getSpec().getContainers().getFirst(), image, "");
-        Message container = new Message()
-                .message(1, new Message().text(1, "c"))
-                .message(2, new Message().text(1, image.id()))
-                .messages(7, mounts)
-                .text(11, name + ".log")
-                .message(15, new Message().message(1, resources).message(2, settings));
-        String started = cri.createContainer(id, container, sandbox);
+        var container = ContainerConfig.newBuilder().addAllMounts(mounts).setLogPath(name + ".log");
+        container.getMetadataBuilder().setName("c");
+        container.getImageBuilder().setImage(image.id());
+        var linux = container.getLinuxBuilder();
+        linux.setSecurityContext(security.of(pod.getSpec().getContainers().getFirst(), image, ""));
+        linux.getResourcesBuilder().setCpuPeriod(100_000).setCpuShares(2).setOomScoreAdj(1_000);
+        String started = cri.createContainer(id, container.build(), sandbox);
         cri.startContainer(started);
         var _ = cri.container(started).orElseThrow();
         long time = System.nanoTime() - start;

@@ -1,5 +1,35 @@
 package io.davit.containers.cri;
 
+import com.google.protobuf.Message;
+import io.davit.containers.cri.CriProto.AttachRequest;
+import io.davit.containers.cri.CriProto.AuthConfig;
+import io.davit.containers.cri.CriProto.ContainerConfig;
+import io.davit.containers.cri.CriProto.ContainerStatusResponse;
+import io.davit.containers.cri.CriProto.CreateContainerRequest;
+import io.davit.containers.cri.CriProto.Empty;
+import io.davit.containers.cri.CriProto.ExecRequest;
+import io.davit.containers.cri.CriProto.ExecSyncRequest;
+import io.davit.containers.cri.CriProto.ExecSyncResponse;
+import io.davit.containers.cri.CriProto.Id;
+import io.davit.containers.cri.CriProto.ImageFsInfoResponse;
+import io.davit.containers.cri.CriProto.ImageRequest;
+import io.davit.containers.cri.CriProto.ImageSpec;
+import io.davit.containers.cri.CriProto.ImageStatusResponse;
+import io.davit.containers.cri.CriProto.ListContainerStatsRequest;
+import io.davit.containers.cri.CriProto.ListContainerStatsResponse;
+import io.davit.containers.cri.CriProto.ListContainersRequest;
+import io.davit.containers.cri.CriProto.ListContainersResponse;
+import io.davit.containers.cri.CriProto.ListImagesResponse;
+import io.davit.containers.cri.CriProto.ListPodSandboxRequest;
+import io.davit.containers.cri.CriProto.ListPodSandboxResponse;
+import io.davit.containers.cri.CriProto.PodSandboxConfig;
+import io.davit.containers.cri.CriProto.PodSandboxStatusResponse;
+import io.davit.containers.cri.CriProto.RunPodSandboxRequest;
+import io.davit.containers.cri.CriProto.StatusRequest;
+import io.davit.containers.cri.CriProto.StatusResponse;
+import io.davit.containers.cri.CriProto.StopContainerRequest;
+import io.davit.containers.cri.CriProto.StreamingResponse;
+import io.davit.containers.cri.CriProto.VersionResponse;
 import io.davit.operator.runtime.watch.Key;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.net.URI;
@@ -22,6 +52,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Cri implements AutoCloseable {
 
+    private static final String RUNTIME = "runtime.v1.RuntimeService/";
+    private static final Empty EMPTY = Empty.getDefaultInstance();
+    private static final int SANDBOX_READY = 0;
     private static final String MANAGED = "davit.io/managed";
     private static final String UID = "io.kubernetes.pod.uid";
     private static final String NAME = "io.kubernetes.pod.name";
@@ -90,152 +123,162 @@ public final class Cri implements AutoCloseable {
 
     /** Such as {@code containerd://2.1.0}. */
     public String version() {
-        Fields version = runtime("Version", new Message());
-        return version.text(2) + "://" + version.text(3);
+        var version = runtime("Version", Empty.newBuilder(), VersionResponse.getDefaultInstance());
+        return version.getRuntimeName() + "://" + version.getRuntimeVersion();
     }
 
     /** Why the runtime or its network is not ready; empty if both are. */
     public Optional<String> problem() {
-        return runtime("Status", new Message())
-                .message(1)
-                .messages(1)
-                .filter(condition -> condition.number(2) == 0
-                        && Set.of("RuntimeReady", "NetworkReady").contains(condition.text(1)))
+        return status(false).getStatus().getConditionsList().stream()
+                .filter(condition -> !condition.getStatus()
+                        && Set.of("RuntimeReady", "NetworkReady").contains(condition.getType()))
                 .map(condition -> "container runtime not ready: %s=false reason:%s message:%s"
-                        .formatted(condition.text(1), condition.text(3), condition.text(4)))
+                        .formatted(condition.getType(), condition.getReason(), condition.getMessage()))
                 .findFirst();
     }
 
     /** containerd's configuration, as JSON; other runtimes tell less or nothing. */
     public String configuration() {
-        return runtime("Status", new Message().flag(1, true)).map(2).getOrDefault("config", "{}");
+        return status(true).getInfoOrDefault("config", "{}");
     }
 
-    public String runSandbox(Message config, String handler) {
-        return runtime("RunPodSandbox", new Message().message(1, config).text(2, handler))
-                .text(1);
+    private StatusResponse status(boolean verbose) {
+        return runtime("Status", StatusRequest.newBuilder().setVerbose(verbose), StatusResponse.getDefaultInstance());
+    }
+
+    public String runSandbox(PodSandboxConfig config, String handler) {
+        var request = RunPodSandboxRequest.newBuilder().setConfig(config).setRuntimeHandler(handler);
+        return runtime("RunPodSandbox", request, Id.getDefaultInstance()).getId();
     }
 
     /** Empty for a sandbox in the node's network, and for one that is stopped. */
     public String address(String sandbox) {
-        return runtime("PodSandboxStatus", id(sandbox)).message(1).message(5).text(1);
+        var response = runtime("PodSandboxStatus", id(sandbox), PodSandboxStatusResponse.getDefaultInstance());
+        return response.getStatus().getNetwork().getIp();
     }
 
     /** Kills its containers and releases its address. */
     public void stopSandbox(String id) {
-        ifPresent("StopPodSandbox", id(id), TIMEOUT);
+        ifPresent("StopPodSandbox", id(id), EMPTY, TIMEOUT);
     }
 
     /** Removes it with its containers. */
     public void removeSandbox(String id) {
-        ifPresent("RemovePodSandbox", id(id), TIMEOUT);
+        ifPresent("RemovePodSandbox", id(id), EMPTY, TIMEOUT);
     }
 
     /** @param uid of a pod; empty for all pods */
     public List<SandboxItem> sandboxes(String uid) {
-        return runtime("ListPodSandbox", new Message().message(1, new Message().map(3, selector(uid))))
-                .messages(1)
+        var request = ListPodSandboxRequest.newBuilder();
+        request.getFilterBuilder().putAllLabelSelector(selector(uid));
+        return runtime("ListPodSandbox", request, ListPodSandboxResponse.getDefaultInstance()).getItemsList().stream()
                 .map(item -> new SandboxItem(
-                        item.text(1),
-                        Owner.of(item.map(5)),
-                        (int) item.message(2).number(4),
-                        item.number(3) == 0))
+                        item.getId(),
+                        Owner.of(item.getLabelsMap()),
+                        item.getMetadata().getAttempt(),
+                        item.getState() == SANDBOX_READY))
                 .sorted(Comparator.comparingInt(SandboxItem::attempt))
                 .toList();
     }
 
     /** @param uid of a pod; empty for all pods */
     public List<ContainerItem> containers(String uid) {
-        return runtime("ListContainers", new Message().message(1, new Message().map(4, selector(uid))))
-                .messages(1)
-                .map(item -> {
-                    Fields metadata = item.message(3);
-                    return new ContainerItem(
-                            item.text(1),
-                            Owner.of(item.map(8)),
-                            item.text(2),
-                            metadata.text(1),
-                            (int) metadata.number(2),
-                            phase(item.number(6)),
-                            item.text(5));
-                })
+        var request = ListContainersRequest.newBuilder();
+        request.getFilterBuilder().putAllLabelSelector(selector(uid));
+        return runtime("ListContainers", request, ListContainersResponse.getDefaultInstance())
+                .getContainersList()
+                .stream()
+                .map(item -> new ContainerItem(
+                        item.getId(),
+                        Owner.of(item.getLabelsMap()),
+                        item.getPodSandboxId(),
+                        item.getMetadata().getName(),
+                        item.getMetadata().getAttempt(),
+                        phase(item.getState()),
+                        item.getImageRef()))
                 .sorted(Comparator.comparingInt(ContainerItem::attempt))
                 .toList();
     }
 
-    public String createContainer(String sandbox, Message config, Message sandboxConfig) {
-        return runtime("CreateContainer", id(sandbox).message(2, config).message(3, sandboxConfig))
-                .text(1);
+    public String createContainer(String sandbox, ContainerConfig config, PodSandboxConfig sandboxConfig) {
+        var request = CreateContainerRequest.newBuilder()
+                .setPodSandboxId(sandbox)
+                .setConfig(config)
+                .setSandboxConfig(sandboxConfig);
+        return runtime("CreateContainer", request, Id.getDefaultInstance()).getId();
     }
 
     public void startContainer(String id) {
-        runtime("StartContainer", id(id));
+        runtime("StartContainer", id(id), EMPTY);
     }
 
     /** Sends the stop signal, and SIGKILL after the grace period; returns when the container has ended. */
     public void stopContainer(String id, long graceSeconds) {
-        ifPresent("StopContainer", id(id).number(2, graceSeconds), TIMEOUT.plusSeconds(graceSeconds));
+        var request = StopContainerRequest.newBuilder().setContainerId(id).setTimeout(graceSeconds);
+        ifPresent("StopContainer", request, EMPTY, TIMEOUT.plusSeconds(graceSeconds));
     }
 
     public void removeContainer(String id) {
-        ifPresent("RemoveContainer", id(id), TIMEOUT);
+        ifPresent("RemoveContainer", id(id), EMPTY, TIMEOUT);
     }
 
     public Optional<ContainerDetails> container(String id) {
-        return ifPresent("ContainerStatus", id(id), TIMEOUT)
-                .map(response -> response.message(1))
+        return ifPresent("ContainerStatus", id(id), ContainerStatusResponse.getDefaultInstance(), TIMEOUT)
+                .map(ContainerStatusResponse::getStatus)
                 .map(status -> new ContainerDetails(
-                        phase(status.number(3)),
-                        status.time(4),
-                        status.time(5),
-                        status.time(6),
-                        (int) status.number(7),
-                        status.text(10),
-                        status.text(11),
-                        status.text(9),
-                        (int) status.message(2).number(2),
-                        status.map(13),
-                        Path.of(status.text(15))));
+                        phase(status.getState()),
+                        Instant.EPOCH.plusNanos(status.getCreatedAt()),
+                        Instant.EPOCH.plusNanos(status.getStartedAt()),
+                        Instant.EPOCH.plusNanos(status.getFinishedAt()),
+                        status.getExitCode(),
+                        status.getReason(),
+                        status.getMessage(),
+                        status.getImageRef(),
+                        status.getMetadata().getAttempt(),
+                        status.getAnnotationsMap(),
+                        Path.of(status.getLogPath())));
     }
 
     public void reopenLog(String id) {
-        runtime("ReopenContainerLog", id(id));
+        runtime("ReopenContainerLog", id(id), EMPTY);
     }
 
     public List<ContainerStats> stats() {
-        return runtime("ListContainerStats", new Message().message(1, new Message().map(3, selector(""))))
-                .messages(1)
-                .filter(stats -> stats.has(2))
+        var request = ListContainerStatsRequest.newBuilder();
+        request.getFilterBuilder().putAllLabelSelector(selector(""));
+        var response = runtime("ListContainerStats", request, ListContainerStatsResponse.getDefaultInstance());
+        return response.getStatsList().stream()
+                .filter(CriProto.ContainerStats::hasCpu)
                 .map(stats -> new ContainerStats(
-                        stats.message(1).text(1),
-                        stats.message(2).time(1),
-                        stats.message(2).message(2).number(1),
-                        stats.message(3).message(2).number(1)))
+                        stats.getAttributes().getId(),
+                        Instant.EPOCH.plusNanos(stats.getCpu().getTimestamp()),
+                        stats.getCpu().getUsageCoreNanoSeconds().getValue(),
+                        stats.getMemory().getWorkingSetBytes().getValue()))
                 .toList();
     }
 
     /** Runs a command in a container until it ends or the time is up. */
     public Executed execSync(String id, List<String> command, Duration timeout) {
-        Fields response = grpc.call(
-                "runtime.v1.RuntimeService/ExecSync",
-                id(id).texts(2, command).number(3, Math.max(1, timeout.toSeconds())),
-                TIMEOUT.plus(timeout));
-        return new Executed((int) response.number(3), response.text(1) + response.text(2));
+        var request = ExecSyncRequest.newBuilder()
+                .setContainerId(id)
+                .addAllCmd(command)
+                .setTimeout(Math.max(1, timeout.toSeconds()));
+        var response =
+                grpc.call(RUNTIME + "ExecSync", request, ExecSyncResponse.getDefaultInstance(), TIMEOUT.plus(timeout));
+        return new Executed(
+                response.getExitCode(),
+                response.getStdout().toStringUtf8() + response.getStderr().toStringUtf8());
     }
 
     /** Where the streams of a new process can be joined, once. A terminal has no separate stderr. */
     URI exec(String id, List<String> command, boolean stdin, boolean tty) {
-        return url(
-                "Exec",
-                id(id).texts(2, command)
-                        .flag(3, tty)
-                        .flag(4, stdin)
-                        .flag(5, true)
-                        .flag(6, !tty));
+        var request = ExecRequest.newBuilder().setContainerId(id).addAllCmd(command);
+        return url("Exec", request.setTty(tty).setStdin(stdin).setStdout(true).setStderr(!tty));
     }
 
     URI attach(String id, boolean stdin, boolean tty) {
-        return url("Attach", id(id).flag(2, stdin).flag(3, tty).flag(4, true).flag(5, !tty));
+        var request = AttachRequest.newBuilder().setContainerId(id);
+        return url("Attach", request.setTty(tty).setStdin(stdin).setStdout(true).setStderr(!tty));
     }
 
     URI portForward(String sandbox) {
@@ -243,32 +286,33 @@ public final class Cri implements AutoCloseable {
     }
 
     public Optional<Image> image(String name) {
-        Fields response = images("ImageStatus", new Message().message(1, id(name)), TIMEOUT);
-        return response.has(1) ? Optional.of(image(response.message(1))) : Optional.empty();
+        var response = images("ImageStatus", imageRequest(name), ImageStatusResponse.getDefaultInstance(), TIMEOUT);
+        return response.hasImage() ? Optional.of(image(response.getImage())) : Optional.empty();
     }
 
     public List<Image> images() {
-        return images("ListImages", new Message(), TIMEOUT)
-                .messages(1)
-                .map(Cri::image)
-                .toList();
+        var response = images("ListImages", Empty.newBuilder(), ListImagesResponse.getDefaultInstance(), TIMEOUT);
+        return response.getImagesList().stream().map(Cri::image).toList();
     }
 
     /** @param auth an {@code AuthConfig} */
-    public void pull(String name, @Nullable Message auth) {
-        images("PullImage", new Message().message(1, id(name)).message(2, auth), PULL_TIMEOUT);
+    public void pull(String name, @Nullable AuthConfig auth) {
+        images(
+                "PullImage",
+                auth == null ? imageRequest(name) : imageRequest(name).setAuth(auth),
+                EMPTY,
+                PULL_TIMEOUT);
     }
 
     public void removeImage(String id) {
-        images("RemoveImage", new Message().message(1, id(id)), TIMEOUT);
+        images("RemoveImage", imageRequest(id), EMPTY, TIMEOUT);
     }
 
     /** A directory on the file system that holds images. */
     public Path imageDirectory() {
-        return Path.of(images("ImageFsInfo", new Message(), TIMEOUT)
-                .message(1)
-                .message(2)
-                .text(1));
+        var all = images("ImageFsInfo", Empty.newBuilder(), ImageFsInfoResponse.getDefaultInstance(), TIMEOUT)
+                .getImageFilesystemsList();
+        return Path.of(all.isEmpty() ? "" : all.getLast().getFsId().getMountpoint());
     }
 
     @Override
@@ -276,13 +320,14 @@ public final class Cri implements AutoCloseable {
         grpc.close();
     }
 
-    private static Image image(Fields image) {
+    private static Image image(CriProto.Image image) {
         return new Image(
-                image.text(1),
-                Stream.concat(image.texts(3).stream(), image.texts(2).stream()).toList(),
-                image.number(4),
-                image.has(5) ? Optional.of(image.message(5).number(1)) : Optional.empty(),
-                image.text(6));
+                image.getId(),
+                Stream.concat(image.getRepoDigestsList().stream(), image.getRepoTagsList().stream())
+                        .toList(),
+                image.getSize(),
+                image.hasUid() ? Optional.of(image.getUid().getValue()) : Optional.empty(),
+                image.getUsername());
     }
 
     private static Phase phase(long number) {
@@ -293,17 +338,23 @@ public final class Cri implements AutoCloseable {
         return uid.isEmpty() ? Map.of(MANAGED, "true") : Map.of(MANAGED, "true", UID, uid);
     }
 
-    private static Message id(String id) {
-        return new Message().text(1, id);
+    private static Id.Builder id(String id) {
+        return Id.newBuilder().setId(id);
     }
 
-    private URI url(String method, Message request) {
-        return URI.create(runtime(method, request).text(1));
+    private static ImageRequest.Builder imageRequest(String image) {
+        return ImageRequest.newBuilder().setImage(ImageSpec.newBuilder().setImage(image));
     }
 
-    private Optional<Fields> ifPresent(String method, Message request, Duration timeout) {
+    private URI url(String method, Message.Builder request) {
+        return URI.create(
+                runtime(method, request, StreamingResponse.getDefaultInstance()).getUrl());
+    }
+
+    private <R extends Message> Optional<R> ifPresent(
+            String method, Message.Builder request, R responseType, Duration timeout) {
         try {
-            return Optional.of(grpc.call("runtime.v1.RuntimeService/" + method, request, timeout));
+            return Optional.of(grpc.call(RUNTIME + method, request, responseType, timeout));
         } catch (CriException e) {
             if (e.isNotFound()) {
                 return Optional.empty();
@@ -312,11 +363,11 @@ public final class Cri implements AutoCloseable {
         }
     }
 
-    private Fields runtime(String method, Message request) {
-        return grpc.call("runtime.v1.RuntimeService/" + method, request, TIMEOUT);
+    private <R extends Message> R runtime(String method, Message.Builder request, R responseType) {
+        return grpc.call(RUNTIME + method, request, responseType, TIMEOUT);
     }
 
-    private Fields images(String method, Message request, Duration timeout) {
-        return grpc.call("runtime.v1.ImageService/" + method, request, timeout);
+    private <R extends Message> R images(String method, Message.Builder request, R responseType, Duration timeout) {
+        return grpc.call("runtime.v1.ImageService/" + method, request, responseType, timeout);
     }
 }

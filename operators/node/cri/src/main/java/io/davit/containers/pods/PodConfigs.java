@@ -2,7 +2,12 @@ package io.davit.containers.pods;
 
 import io.davit.containers.cri.Cri;
 import io.davit.containers.cri.Cri.Owner;
-import io.davit.containers.cri.Message;
+import io.davit.containers.cri.CriProto.ContainerConfig;
+import io.davit.containers.cri.CriProto.LinuxContainerConfig;
+import io.davit.containers.cri.CriProto.LinuxContainerResources;
+import io.davit.containers.cri.CriProto.Mount;
+import io.davit.containers.cri.CriProto.PodSandboxConfig;
+import io.davit.containers.cri.CriProto.PortMapping;
 import io.davit.containers.linux.Host;
 import io.davit.containers.linux.NodeException;
 import io.davit.containers.linux.ResolvConf;
@@ -49,71 +54,66 @@ final class PodConfigs {
     }
 
     /** Returns the {@code PodSandboxConfig}. */
-    Message sandbox(int attempt) {
+    PodSandboxConfig sandbox(int attempt) {
         ObjectMeta meta = pod.getMetadata();
         PodNames names = new PodNames(pod);
         ResolvConf resolver = names.resolver(
                 node.network().dnsAddress(), ResolvConf.read(node.settings().resolvConf()));
         Map<String, String> labels = new TreeMap<>(meta.getLabels());
         labels.putAll(Owner.of(pod).labels());
-        return new Message()
-                .message(
-                        1,
-                        new Message()
-                                .text(1, meta.getName())
-                                .text(2, meta.getUid())
-                                .text(3, meta.getNamespace())
-                                .number(4, attempt)) // metadata
-                .text(2, names.hostname()) // hostname
-                .text(3, directory.resolve("logs").toString()) // log_directory
-                .message(
-                        4,
-                        new Message()
-                                .texts(1, resolver.servers())
-                                .texts(2, resolver.searches())
-                                .texts(3, resolver.options())) // dns_config
-                .messages(
-                        5,
-                        Port.declared(pod)
-                                .filter(port -> port.getHostPort() != null)
-                                .map(PodConfigs::mapping)
-                                .toList()) // port_mappings
-                .map(6, labels) // labels
-                .map(7, meta.getAnnotations()) // annotations
-                .message(
-                        8,
-                        new Message()
-                                .text(1, node.cgroupParent())
-                                .message(2, security.ofSandbox())
-                                .map(3, security.sysctls())); // linux
+        var config = PodSandboxConfig.newBuilder()
+                .setHostname(names.hostname())
+                .setLogDirectory(directory.resolve("logs").toString())
+                .putAllLabels(labels)
+                .putAllAnnotations(meta.getAnnotations());
+        config.getMetadataBuilder()
+                .setName(meta.getName())
+                .setUid(meta.getUid())
+                .setNamespace(meta.getNamespace())
+                .setAttempt(attempt);
+        config.getDnsConfigBuilder()
+                .addAllServers(resolver.servers())
+                .addAllSearches(resolver.searches())
+                .addAllOptions(resolver.options());
+        config.getLinuxBuilder()
+                .setCgroupParent(node.cgroupParent())
+                .setSecurityContext(security.ofSandbox())
+                .putAllSysctls(security.sysctls());
+        Port.declared(pod)
+                .filter(port -> port.getHostPort() != null)
+                .forEach(port -> config.addPortMappings(mapping(port)));
+        return config.build();
     }
 
     /** Returns the {@code ContainerConfig}. */
-    Message container(Container container, int attempt, Cri.Image image, PodVolumes volumes) {
+    ContainerConfig container(Container container, int attempt, Cri.Image image, PodVolumes volumes) {
         Environment environment = Environment.of(
                 node.cluster().api(), pod, container, node.network().state().services(), node.allocatable());
         Map<String, String> labels = new TreeMap<>(Owner.of(pod).labels());
         labels.put("io.kubernetes.container.name", container.getName());
-        Message linux = new Message()
-                .message(1, resources(container))
-                .message(2, security.of(container, image, target(container)));
-        return new Message()
-                .message(1, new Message().text(1, container.getName()).number(2, attempt)) // metadata
-                .message(2, new Message().text(1, image.id())) // image
-                .texts(
-                        3,
-                        container.getCommand().stream().map(environment::expand).toList()) // command
-                .texts(4, container.getArgs().stream().map(environment::expand).toList()) // args
-                .text(5, container.getWorkingDir()) // working_dir
-                .map(6, environment.variables()) // envs
-                .messages(7, mounts(container, attempt, environment, volumes)) // mounts
-                .map(9, labels) // labels
-                .map(10, Map.of(IMAGE, container.getImage())) // annotations
-                .text(11, container.getName() + "/" + attempt + ".log") // log_path
-                .flag(12, container.getStdin()) // stdin
-                .flag(13, container.getStdinOnce()) // stdin_once
-                .flag(14, container.getTty()) // tty
-                .message(15, linux); // linux
+        var linux = LinuxContainerConfig.newBuilder()
+                .setResources(resources(container))
+                .setSecurityContext(security.of(container, image, target(container)));
+        var config = ContainerConfig.newBuilder()
+                .addAllCommand(
+                        container.getCommand().stream().map(environment::expand).toList())
+                .addAllArgs(
+                        container.getArgs().stream().map(environment::expand).toList())
+                .setWorkingDir(Objects.requireNonNullElse(container.getWorkingDir(), ""))
+                .putAllLabels(labels)
+                .putAnnotations(IMAGE, container.getImage())
+                .setLogPath(container.getName() + "/" + attempt + ".log")
+                .setStdin(Boolean.TRUE.equals(container.getStdin()))
+                .setStdinOnce(Boolean.TRUE.equals(container.getStdinOnce()))
+                .setTty(Boolean.TRUE.equals(container.getTty()))
+                .setLinux(linux);
+        config.getMetadataBuilder().setName(container.getName()).setAttempt(attempt);
+        config.getImageBuilder().setImage(image.id());
+        environment
+                .variables()
+                .forEach((name, value) -> config.addEnvsBuilder().setKey(name).setValue(value));
+        mounts(container, attempt, environment, volumes).forEach(config::addMounts);
+        return config.build();
     }
 
     /** Returns the termination message file of a container instance. */
@@ -121,8 +121,8 @@ final class PodConfigs {
         return podDirectory.resolve("containers").resolve(container).resolve(attempt + ".message");
     }
 
-    private List<Message> mounts(Container container, int attempt, Environment environment, PodVolumes volumes) {
-        Map<String, Message> mounts = new LinkedHashMap<>();
+    private List<Mount.Builder> mounts(Container container, int attempt, Environment environment, PodVolumes volumes) {
+        Map<String, Mount.Builder> mounts = new LinkedHashMap<>();
         for (VolumeMount mount : container.getVolumeMounts()) {
             String subPath = mount.getSubPathExpr() != null
                     ? environment.expand(mount.getSubPathExpr())
@@ -139,7 +139,7 @@ final class PodConfigs {
             mounts.put(
                     path,
                     mount(path, source.path(), source.readOnly() || Boolean.TRUE.equals(mount.getReadOnly()))
-                            .number(5, propagation));
+                            .setPropagation(propagation));
         }
         try {
             Files.createDirectories(directory.resolve("logs").resolve(container.getName()));
@@ -164,16 +164,19 @@ final class PodConfigs {
         return List.copyOf(mounts.values());
     }
 
-    private static Message mount(String inside, Path outside, boolean readOnly) {
-        return new Message().text(1, inside).text(2, outside.toString()).flag(3, readOnly);
+    private static Mount.Builder mount(String inside, Path outside, boolean readOnly) {
+        return Mount.newBuilder()
+                .setContainerPath(inside)
+                .setHostPath(outside.toString())
+                .setReadonly(readOnly);
     }
 
-    private static Message mapping(ContainerPort port) {
-        return new Message()
-                .number(1, List.of("TCP", "UDP", "SCTP").indexOf(Port.protocol(port)))
-                .number(2, port.getContainerPort())
-                .number(3, port.getHostPort())
-                .text(4, port.getHostIP());
+    private static PortMapping.Builder mapping(ContainerPort port) {
+        return PortMapping.newBuilder()
+                .setProtocol(List.of("TCP", "UDP", "SCTP").indexOf(Port.protocol(port)))
+                .setContainerPort(port.getContainerPort())
+                .setHostPort(port.getHostPort())
+                .setHostIp(Objects.requireNonNullElse(port.getHostIP(), ""));
     }
 
     /** Returns the target container of an ephemeral container. */
@@ -188,7 +191,7 @@ final class PodConfigs {
     }
 
     /** Returns the {@code LinuxContainerResources}. Pod-level limits apply to each container that has none. */
-    private Message resources(Container container) {
+    private LinuxContainerResources.Builder resources(Container container) {
         ResourceRequirements own = Objects.requireNonNullElseGet(container.getResources(), ResourceRequirements::new);
         Map<String, Long> requests = Requests.amounts(own.getRequests());
         Map<String, Long> limits = new HashMap<>(Requests.amounts(
@@ -198,13 +201,13 @@ final class PodConfigs {
         limits.putAll(Requests.amounts(own.getLimits()));
         long milliCores = limits.getOrDefault(Requests.CPU, 0L);
         long memory = limits.getOrDefault(Requests.MEMORY, 0L);
-        return new Message()
-                .number(1, CPU_PERIOD) // cpu_period
-                .number(2, milliCores == 0 ? 0 : Math.max(1_000, milliCores * CPU_PERIOD / 1_000)) // cpu_quota
-                .number(3, Math.clamp(requests.getOrDefault(Requests.CPU, 0L) * 1024 / 1_000, 2, 262_144)) // cpu_shares
-                .number(4, memory) // memory_limit_in_bytes
-                .number(5, oomScore(requests.getOrDefault(Requests.MEMORY, 0L))) // oom_score_adj
-                .number(10, memory); // memory_swap_limit_in_bytes: no swap
+        return LinuxContainerResources.newBuilder()
+                .setCpuPeriod(CPU_PERIOD)
+                .setCpuQuota(milliCores == 0 ? 0 : Math.max(1_000, milliCores * CPU_PERIOD / 1_000))
+                .setCpuShares(Math.clamp(requests.getOrDefault(Requests.CPU, 0L) * 1024 / 1_000, 2, 262_144))
+                .setMemoryLimitInBytes(memory)
+                .setOomScoreAdj(oomScore(requests.getOrDefault(Requests.MEMORY, 0L)))
+                .setMemorySwapLimitInBytes(memory); // no swap
     }
 
     /** Returns the OOM score adjustment: the smaller a container's memory request, the sooner the kernel kills it. */

@@ -2,7 +2,7 @@ package io.davit.containers.pods;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.davit.containers.cri.Message;
+import io.davit.containers.cri.CriProto.AuthConfig;
 import io.davit.containers.linux.NodeException;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.Kind;
@@ -23,7 +23,7 @@ final class PullSecrets {
     private PullSecrets() {}
 
     /** Returns the {@code AuthConfig} of the first Secret that has an entry for the image. */
-    static Optional<Message> find(ApiClient api, Pod pod, String image) {
+    static Optional<AuthConfig> find(ApiClient api, Pod pod, String image) {
         return pod.getSpec().getImagePullSecrets().stream()
                 .flatMap(name ->
                         api.get(Kind.of(Secret.class), pod.getMetadata().getNamespace(), name.getName()).stream())
@@ -66,11 +66,12 @@ final class PullSecrets {
         }
     }
 
-    private static Message auth(JsonNode entry) {
-        return new Message()
-                .text(1, entry.path("username").asText())
-                .text(2, entry.path("password").asText())
-                .text(3, entry.path("auth").asText())
-                .text(5, entry.path("identitytoken").asText());
+    private static AuthConfig auth(JsonNode entry) {
+        return AuthConfig.newBuilder()
+                .setUsername(entry.path("username").asText())
+                .setPassword(entry.path("password").asText())
+                .setAuth(entry.path("auth").asText())
+                .setIdentityToken(entry.path("identitytoken").asText())
+                .build();
     }
 }

@@ -1,7 +1,11 @@
 package io.davit.containers.pods;
 
 import io.davit.containers.cri.Cri;
-import io.davit.containers.cri.Message;
+import io.davit.containers.cri.CriProto.LinuxContainerSecurityContext;
+import io.davit.containers.cri.CriProto.LinuxSandboxSecurityContext;
+import io.davit.containers.cri.CriProto.NamespaceOption;
+import io.davit.containers.cri.CriProto.SELinuxOption;
+import io.davit.containers.cri.CriProto.SecurityProfile;
 import io.davit.containers.linux.NodeException;
 import io.fabric8.kubernetes.api.model.AppArmorProfile;
 import io.fabric8.kubernetes.api.model.Capabilities;
@@ -17,6 +21,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -75,18 +80,19 @@ public final class Security {
     }
 
     /** Returns the {@code LinuxSandboxSecurityContext}. */
-    public Message ofSandbox() {
+    public LinuxSandboxSecurityContext ofSandbox() {
         if (Boolean.FALSE.equals(spec.getHostUsers())) {
             throw new NodeException("hostUsers: false is not supported by this node");
         }
         boolean privileged = Stream.concat(spec.getInitContainers().stream(), spec.getContainers().stream())
                 .anyMatch(each -> Boolean.TRUE.equals(own(each).getPrivileged()));
-        return new Message()
-                .message(1, namespaces("")) // namespace_options
-                .message(2, selinux(shared.getSeLinuxOptions())) // selinux_options
-                .numbers(5, groups()) // supplemental_groups
-                .flag(6, privileged) // privileged
-                .message(9, new Message()); // seccomp: RuntimeDefault
+        var context = LinuxSandboxSecurityContext.newBuilder()
+                .setNamespaceOptions(namespaces(""))
+                .addAllSupplementalGroups(groups())
+                .setPrivileged(privileged)
+                .setSeccomp(profile("RuntimeDefault", null));
+        selinux(shared.getSeLinuxOptions()).ifPresent(context::setSelinuxOptions);
+        return context.build();
     }
 
     Map<String, String> sysctls() {
@@ -97,7 +103,7 @@ public final class Security {
                     || Boolean.TRUE.equals(name.startsWith("net.") ? spec.getHostNetwork() : spec.getHostIPC())) {
                 throw new NodeException("forbidden sysctl: \"" + name + "\" not allowlisted");
             }
-            all.put(name, each.getValue());
+            all.put(name, Objects.requireNonNullElse(each.getValue(), ""));
         }
         return all;
     }
@@ -108,7 +114,7 @@ public final class Security {
      * @param target the ID of the container whose PID namespace it joins; empty for none
      * @throws NodeException if the container would violate {@code runAsNonRoot}
      */
-    public Message of(Container container, Cri.Image image, String target) {
+    public LinuxContainerSecurityContext of(Container container, Cri.Image image, String target) {
         SecurityContext own = own(container);
         Long user = either(own.getRunAsUser(), shared.getRunAsUser());
         if (Boolean.TRUE.equals(either(own.getRunAsNonRoot(), shared.getRunAsNonRoot()))) {
@@ -122,34 +128,35 @@ public final class Security {
         Capabilities capabilities = Objects.requireNonNullElseGet(own.getCapabilities(), Capabilities::new);
         SeccompProfile seccomp = either(own.getSeccompProfile(), shared.getSeccompProfile());
         AppArmorProfile appArmor = either(own.getAppArmorProfile(), shared.getAppArmorProfile());
-        return new Message()
-                .message(
-                        1,
-                        new Message().texts(1, capabilities.getAdd()).texts(2, capabilities.getDrop())) // capabilities
-                .flag(2, own.getPrivileged()) // privileged
-                .message(3, namespaces(target)) // namespace_options
-                .message(4, selinux(either(own.getSeLinuxOptions(), shared.getSeLinuxOptions()))) // selinux_options
-                .wrapped(5, asInImage ? null : user) // run_as_user
-                .text(6, asInImage || user != null ? null : image.userName()) // run_as_username
-                .flag(7, own.getReadOnlyRootFilesystem()) // readonly_rootfs
-                .numbers(8, groups()) // supplemental_groups
-                .flag(11, Boolean.FALSE.equals(own.getAllowPrivilegeEscalation())) // no_new_privs
-                .wrapped(12, group) // run_as_group
-                .texts(13, MASKED) // masked_paths
-                .texts(14, READ_ONLY) // readonly_paths
-                .message(
-                        15,
+        var context = LinuxContainerSecurityContext.newBuilder()
+                .setPrivileged(Boolean.TRUE.equals(own.getPrivileged()))
+                .setNamespaceOptions(namespaces(target))
+                .setReadonlyRootfs(Boolean.TRUE.equals(own.getReadOnlyRootFilesystem()))
+                .addAllSupplementalGroups(groups())
+                .setSupplementalGroupsPolicy("Strict".equals(shared.getSupplementalGroupsPolicy()) ? 1 : 0)
+                .setNoNewPrivs(Boolean.FALSE.equals(own.getAllowPrivilegeEscalation()))
+                .addAllMaskedPaths(MASKED)
+                .addAllReadonlyPaths(READ_ONLY)
+                .setSeccomp(
                         seccomp == null
                                 ? profile("Unconfined", null)
-                                : profile(seccomp.getType(), seccompFile(seccomp))) // seccomp
-                .message(
-                        16,
-                        appArmor == null
-                                ? null
-                                : profile(appArmor.getType(), appArmor.getLocalhostProfile())) // apparmor
-                .number(
-                        17,
-                        "Strict".equals(shared.getSupplementalGroupsPolicy()) ? 1 : 0); // supplemental_groups_policy
+                                : profile(seccomp.getType(), seccompFile(seccomp)));
+        context.getCapabilitiesBuilder()
+                .addAllAddCapabilities(capabilities.getAdd())
+                .addAllDropCapabilities(capabilities.getDrop());
+        selinux(either(own.getSeLinuxOptions(), shared.getSeLinuxOptions())).ifPresent(context::setSelinuxOptions);
+        if (!asInImage && user != null) {
+            context.getRunAsUserBuilder().setValue(user);
+        } else if (!asInImage) {
+            context.setRunAsUsername(image.userName());
+        }
+        if (group != null) {
+            context.getRunAsGroupBuilder().setValue(group);
+        }
+        if (appArmor != null) {
+            context.setApparmor(profile(appArmor.getType(), appArmor.getLocalhostProfile()));
+        }
+        return context.build();
     }
 
     private static void requireNonRoot(@Nullable Long user, Cri.Image image) {
@@ -166,13 +173,13 @@ public final class Security {
         }
     }
 
-    private Message namespaces(String target) {
+    private NamespaceOption.Builder namespaces(String target) {
         int own = Boolean.TRUE.equals(spec.getShareProcessNamespace()) ? POD : target.isEmpty() ? CONTAINER : TARGET;
-        return new Message()
-                .number(1, Boolean.TRUE.equals(spec.getHostNetwork()) ? NODE : POD) // network
-                .number(2, Boolean.TRUE.equals(spec.getHostPID()) ? NODE : own) // pid
-                .number(3, Boolean.TRUE.equals(spec.getHostIPC()) ? NODE : POD) // ipc
-                .text(4, target); // target_id
+        return NamespaceOption.newBuilder()
+                .setNetwork(Boolean.TRUE.equals(spec.getHostNetwork()) ? NODE : POD)
+                .setPid(Boolean.TRUE.equals(spec.getHostPID()) ? NODE : own)
+                .setIpc(Boolean.TRUE.equals(spec.getHostIPC()) ? NODE : POD)
+                .setTargetId(target);
     }
 
     private List<Long> groups() {
@@ -186,20 +193,21 @@ public final class Security {
                 : profiles.resolve(profile.getLocalhostProfile()).toString();
     }
 
-    private static Message profile(String type, @Nullable String reference) {
-        return new Message()
-                .number(1, List.of("RuntimeDefault", "Unconfined", "Localhost").indexOf(type))
-                .text(2, reference);
+    private static SecurityProfile.Builder profile(String type, @Nullable String reference) {
+        return SecurityProfile.newBuilder()
+                .setProfileType(
+                        List.of("RuntimeDefault", "Unconfined", "Localhost").indexOf(type))
+                .setLocalhostRef(Objects.requireNonNullElse(reference, ""));
     }
 
-    private static @Nullable Message selinux(@Nullable SELinuxOptions options) {
-        return options == null
-                ? null
-                : new Message()
-                        .text(1, options.getUser())
-                        .text(2, options.getRole())
-                        .text(3, options.getType())
-                        .text(4, options.getLevel());
+    private static Optional<SELinuxOption> selinux(@Nullable SELinuxOptions options) {
+        return Optional.ofNullable(options)
+                .map(set -> SELinuxOption.newBuilder()
+                        .setUser(Objects.requireNonNullElse(set.getUser(), ""))
+                        .setRole(Objects.requireNonNullElse(set.getRole(), ""))
+                        .setType(Objects.requireNonNullElse(set.getType(), ""))
+                        .setLevel(Objects.requireNonNullElse(set.getLevel(), ""))
+                        .build());
     }
 
     private static SecurityContext own(Container container) {

@@ -3,8 +3,10 @@ package io.davit.containers.cri;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.google.protobuf.ByteString;
-import io.grpc.MethodDescriptor;
+import io.davit.containers.cri.HealthProto.HealthCheckRequest;
+import io.davit.containers.cri.HealthProto.HealthCheckResponse;
+import io.davit.containers.cri.HealthProto.HealthCheckResponse.ServingStatus;
+import io.davit.grpc.GrpcCalls;
 import io.grpc.Server;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.netty.NettyServerBuilder;
@@ -17,21 +19,20 @@ import org.junit.jupiter.api.Test;
 class GrpcTest {
 
     private static final Duration PATIENCE = Duration.ofSeconds(20);
-    private static final int SERVING = 1;
-    private static final int NOT_SERVING = 2;
 
     @Test
     void aProbeAsksTheHealthServiceForItsName() throws Exception {
-        MethodDescriptor<byte[], byte[]> check = Grpc.unary("grpc.health.v1.Health/Check");
+        var check = GrpcCalls.method(
+                "grpc.health.v1.Health/Check",
+                HealthCheckRequest.getDefaultInstance(),
+                HealthCheckResponse.getDefaultInstance());
         Server server = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
                 .addService(ServerServiceDefinition.builder("grpc.health.v1.Health")
                         .addMethod(check, ServerCalls.asyncUnaryCall((request, answer) -> {
-                            boolean broken = Fields.of(ByteString.copyFrom(request))
-                                    .text(1)
-                                    .equals("broken");
-                            answer.onNext(new Message()
-                                    .number(1, broken ? NOT_SERVING : SERVING)
-                                    .toBytes());
+                            boolean broken = request.getService().equals("broken");
+                            answer.onNext(HealthCheckResponse.newBuilder()
+                                    .setStatus(broken ? ServingStatus.NOT_SERVING : ServingStatus.SERVING)
+                                    .build());
                             answer.onCompleted();
                         }))
                         .build())
