@@ -5,60 +5,74 @@ import io.davit.admission.check.Finding;
 import io.davit.model.json.Json;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
-import tools.jackson.databind.node.ArrayNode;
+import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The format in which code hosts take findings, and show them beside the lines.
+ * A SARIF log with one run: the format that code scanning tools import. The {@code add} methods return the new object, for optional properties.
  *
  * @see <a href="https://docs.oasis-open.org/sarif/sarif/v2.1.0/sarif-v2.1.0.html">SARIF 2.1.0</a>
  */
-final class SarifReport {
+public final class SarifReport {
 
-    /** The rule of what an API server does not take at all. */
+    /** The rule ID for a manifest that the API server rejects as invalid. */
     private static final String INVALID = "invalid-manifest";
 
-    private SarifReport() {}
+    private final ObjectNode log = Json.object()
+            .put("$schema", "https://json.schemastore.org/sarif-2.1.0.json")
+            .put("version", "2.1.0");
+    private final ObjectNode run = log.putArray("runs").addObject();
 
+    public SarifReport() {
+        run.putObject("tool").putObject("driver").put("name", "davit").putArray("rules");
+        run.putArray("results");
+    }
+
+    /** Reports the findings of a policy check. */
     static String of(List<Checked> checked) {
-        ObjectNode report = Json.object()
-                .put("$schema", "https://json.schemastore.org/sarif-2.1.0.json")
-                .put("version", "2.1.0");
-        ObjectNode run = report.putArray("runs").addObject();
-        ArrayNode rules =
-                run.putObject("tool").putObject("driver").put("name", "davit").putArray("rules");
+        SarifReport report = new SarifReport();
         checked.stream()
                 .flatMap(each -> each.findings().stream())
                 .map(SarifReport::rule)
                 .distinct()
                 .sorted()
-                .forEach(rule -> rules.addObject().put("id", rule));
-        ArrayNode results = run.putArray("results");
+                .forEach(report::addRule);
         for (Checked each : checked) {
             for (Finding finding : each.findings()) {
-                ObjectNode result = results.addObject()
-                        .put("ruleId", rule(finding))
-                        .put("level", finding.refused() ? "error" : "warning");
-                result.putObject("message").put("text", (each.manifest().title() + " " + finding.message()).strip());
-                ObjectNode place = result.putArray("locations").addObject().putObject("physicalLocation");
-                place.putObject("artifactLocation")
-                        .put("uri", uri(each.manifest().file()));
-                place.putObject("region").put("startLine", each.manifest().line());
+                String message = (each.manifest().title() + " " + finding.message()).strip();
+                Stream<String> path =
+                        Stream.of(each.manifest().file().replace('\\', '/').split("/", -1));
+                report.addResult(rule(finding), finding.refused() ? "error" : "warning", message, path)
+                        .withObject("/locations/0/physicalLocation/region")
+                        .put("startLine", each.manifest().line());
             }
         }
-        return report.toPrettyString() + "\n";
+        return report.toJson().toPrettyString() + "\n";
     }
 
     private static String rule(Finding finding) {
         return finding.policy().isEmpty() ? INVALID : finding.policy();
     }
 
-    private static String uri(String file) {
-        return Arrays.stream(file.replace('\\', '/').split("/", -1))
-                .map(part -> URLEncoder.encode(part, StandardCharsets.UTF_8).replace("+", "%20"))
+    public ObjectNode addRule(String id) {
+        return run.withArray("/tool/driver/rules").addObject().put("id", id);
+    }
+
+    /** @param path the unencoded segments of the path of the artifact that the result is about */
+    public ObjectNode addResult(String ruleId, String level, String message, Stream<String> path) {
+        ObjectNode result =
+                run.withArray("/results").addObject().put("ruleId", ruleId).put("level", level);
+        result.putObject("message").put("text", message);
+        String uri = path.map(segment ->
+                        URLEncoder.encode(segment, StandardCharsets.UTF_8).replace("+", "%20"))
                 .collect(Collectors.joining("/"));
+        result.withObject("/locations/0/physicalLocation/artifactLocation").put("uri", uri);
+        return result;
+    }
+
+    public ObjectNode toJson() {
+        return log;
     }
 }

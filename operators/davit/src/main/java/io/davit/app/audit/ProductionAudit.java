@@ -88,6 +88,6 @@ public final class ProductionAudit {
     }
 
     public ObjectNode sarif() {
-        return SarifReport.of(results, isComplete());
+        return SarifResults.of(results, isComplete());
     }
 }

@@ -1,6 +1,6 @@
 package io.davit.apiserver.authorization;
 
-import io.davit.apiserver.webhook.KnownAnswers;
+import io.davit.apiserver.security.ResponseCache;
 import io.davit.apiserver.webhook.ReviewClient;
 import io.davit.model.json.Json;
 import io.davit.policy.Conditions;
@@ -35,13 +35,13 @@ final class WebhookMember implements Member {
     private final String name;
     private final WebhookSettings settings;
     private final ReviewClient client;
-    private final KnownAnswers<Opinion> known;
+    private final ResponseCache<String, Opinion> known;
 
     WebhookMember(String name, WebhookSettings settings, Clock clock) {
         this.name = name;
         this.settings = settings;
         this.client = new ReviewClient(settings.target(), settings.timeout());
-        this.known = new KnownAnswers<>(MOST, clock);
+        this.known = new ResponseCache<>(MOST, clock);
     }
 
     @Override

@@ -1,6 +1,6 @@
 package io.davit.apiserver.images;
 
-import io.davit.apiserver.webhook.KnownAnswers;
+import io.davit.apiserver.security.ResponseCache;
 import io.davit.apiserver.webhook.ReviewClient;
 import io.davit.apiserver.webhook.WebhookTarget;
 import io.davit.model.json.Json;
@@ -31,7 +31,7 @@ public final class ImageReviews implements ImagePolicy {
 
     private final Settings settings;
     private final ReviewClient client;
-    private final KnownAnswers<JsonNode> known;
+    private final ResponseCache<String, JsonNode> known;
 
     /**
      * The configuration of the backend.
@@ -45,7 +45,7 @@ public final class ImageReviews implements ImagePolicy {
     public ImageReviews(Settings settings, Clock clock) {
         this.settings = settings;
         this.client = new ReviewClient(settings.target(), PATIENCE);
-        this.known = new KnownAnswers<>(MOST, clock);
+        this.known = new ResponseCache<>(MOST, clock);
     }
 
     @Override

@@ -3,9 +3,9 @@ package io.davit.apiserver.jwt;
 import io.davit.apiserver.configuration.ConfigurationException;
 import io.davit.apiserver.files.FollowedFile;
 import io.davit.apiserver.security.Authenticator;
+import io.davit.apiserver.security.CachingTokenAuthenticator;
 import io.davit.apiserver.security.Credentials;
 import io.davit.apiserver.security.Identity;
-import io.davit.apiserver.security.RememberedTokens;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.function.Predicate;
@@ -69,6 +69,7 @@ public final class ConfiguredUsers implements Authenticator, AutoCloseable {
 
     private static Current read(String text, Clock clock) {
         AuthenticationConfiguration configuration = AuthenticationConfiguration.parse(text, clock);
-        return new Current(configuration, new RememberedTokens(configuration, REMEMBERED, Duration.ZERO, clock));
+        return new Current(
+                configuration, new CachingTokenAuthenticator(configuration, REMEMBERED, Duration.ZERO, clock));
     }
 }

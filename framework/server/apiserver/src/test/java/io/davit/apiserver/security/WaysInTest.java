@@ -62,7 +62,7 @@ class WaysInTest {
                         List.of("X-Remote-Uid"),
                         List.of("X-Remote-Group"),
                         List.of("X-Remote-Extra-")))
-                .withAuthenticators(List.of(new RememberedTokens(tokens, minute, minute, Clock.systemUTC())))
+                .withAuthenticators(List.of(new CachingTokenAuthenticator(tokens, minute, minute, Clock.systemUTC())))
                 .withAnonymousPaths("/livez"::equals));
     }
 

@@ -1,7 +1,7 @@
 package io.davit.app.up.flags;
 
 import io.davit.apiserver.security.Authenticator;
-import io.davit.apiserver.security.RememberedTokens;
+import io.davit.apiserver.security.CachingTokenAuthenticator;
 import io.davit.apiserver.security.WebhookTokens;
 import io.davit.apiserver.webhook.WebhookTarget;
 import io.davit.app.cli.Problem;
@@ -47,6 +47,6 @@ final class TokenWebhookOptions {
         }
         WebhookTokens webhook = new WebhookTokens(target, version);
         Duration time = TimeFlag.read("--authentication-token-webhook-cache-ttl", remembered);
-        return List.of(new RememberedTokens(webhook, time, time, Clock.systemUTC()));
+        return List.of(new CachingTokenAuthenticator(webhook, time, time, Clock.systemUTC()));
     }
 }

@@ -1,0 +1,72 @@
+package io.davit.apiserver.security;
+
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.LoadingCache;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Caches the results of another authenticator by bearer token. Concurrent requests with the same token wait for one result. */
+public final class CachingTokenAuthenticator implements Authenticator, AutoCloseable {
+
+    private static final int MAXIMUM_SIZE = 10_000;
+
+    /** Holds a digest, so that the cache never retains a token. */
+    private record Key(String digest, List<String> audiences) {}
+
+    private final Authenticator delegate;
+    private final Duration successTtl;
+    private final Duration failureTtl;
+    private final ResponseCache<Key, Optional<Identity>> results;
+
+    /** One lock for each token in flight: Caffeine's own loading would also block other tokens during a slow call. */
+    private final LoadingCache<Key, Object> locks =
+            Caffeine.newBuilder().weakValues().build(_ -> new Object());
+
+    public CachingTokenAuthenticator(Authenticator delegate, Duration successTtl, Duration failureTtl, Clock clock) {
+        this.delegate = delegate;
+        this.successTtl = successTtl;
+        this.failureTtl = failureTtl;
+        this.results = new ResponseCache<>(MAXIMUM_SIZE, clock);
+    }
+
+    @Override
+    public boolean waits(Credentials credentials) {
+        return !credentials.token().isEmpty() && results.get(key(credentials)) == null && delegate.waits(credentials);
+    }
+
+    @Override
+    public @Nullable Identity identify(Credentials credentials) {
+        if (credentials.token().isEmpty()) {
+            return null;
+        }
+        Key key = key(credentials);
+        Optional<Identity> result = results.get(key);
+        if (result == null) {
+            synchronized (locks.get(key)) {
+                result = results.get(key);
+                if (result == null) {
+                    result = Optional.ofNullable(delegate.identify(credentials));
+                    results.put(key, result, result.isPresent() ? successTtl : failureTtl);
+                }
+            }
+        }
+        return result.orElse(null);
+    }
+
+    @Override
+    public void close() throws Exception {
+        if (delegate instanceof AutoCloseable closeable) {
+            closeable.close();
+        }
+    }
+
+    private static Key key(Credentials credentials) {
+        ClientConnection connection = credentials.connection();
+        String token = credentials.token();
+        return new Key(
+                connection == null ? StaticTokens.digest(token) : connection.digest(token), credentials.audiences());
+    }
+}
