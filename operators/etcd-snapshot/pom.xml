@@ -61,11 +61,6 @@
       <artifactId>spring-test</artifactId>
       <scope>test</scope>
     </dependency>
-    <dependency>
-      <groupId>org.awaitility</groupId>
-      <artifactId>awaitility</artifactId>
-      <scope>test</scope>
-    </dependency>
     <!-- starts etcd -->
     <dependency>
       <groupId>io.davit</groupId>
@@ -86,6 +81,13 @@
     <dependency>
       <groupId>io.davit</groupId>
       <artifactId>davit-generator</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.davit</groupId>
+      <artifactId>davit-model</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
       <scope>test</scope>

@@ -82,6 +82,13 @@
       <version>${rgxgen.version}</version>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.davit</groupId>
+      <artifactId>davit-model</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

@@ -12,6 +12,7 @@ import io.davit.apiserver.DavitServerOptions;
 import io.davit.apiserver.audit.AuditOptions;
 import io.davit.apiserver.audit.AuditPolicy;
 import io.davit.apiserver.security.StaticToken;
+import io.davit.await.Await;
 import io.davit.model.GroupVersionKind;
 import io.davit.model.json.Json;
 import io.davit.model.meta.Meta;
@@ -35,13 +36,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import tools.jackson.databind.JsonNode;
@@ -229,11 +228,7 @@ final class Cluster implements AutoCloseable {
     }
 
     static void await(String what, BooleanSupplier condition) {
-        Instant end = Instant.now().plus(PATIENCE);
-        while (!condition.getAsBoolean()) {
-            assertThat(Instant.now()).as(what).isBefore(end);
-            LockSupport.parkNanos(Duration.ofMillis(20).toNanos());
-        }
+        Await.atMost(PATIENCE).alias(what).until(condition::getAsBoolean);
     }
 
     @Override

@@ -2,10 +2,11 @@ package io.davit.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.davit.await.Await;
 import io.davit.crds.Manifests;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import java.time.Instant;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -90,15 +91,14 @@ class AccessPolicyTest {
     }
 
     /** Policies hold a moment after they were made. */
-    private static void awaitRules() throws InterruptedException {
-        Instant end = Instant.now().plusSeconds(20);
+    private static void awaitRules() {
         for (String spec :
                 new String[] {"Backup {source: b}", "Restore {backup: b/x}", "BackupLocation {s3: {bucket: b}}"}) {
-            while (refusal(alice, spec.substring(0, spec.indexOf(' ')), spec.substring(spec.indexOf(' ')))
-                    .isEmpty()) {
-                assertThat(Instant.now()).as("the policies hold").isBefore(end);
-                Thread.sleep(50);
-            }
+            String[] kindAndSpec = spec.split("(?= )", 2);
+            Await.atMost(Duration.ofSeconds(20))
+                    .pollInterval(Duration.ofMillis(50))
+                    .alias("the policies deny " + spec)
+                    .until(() -> !refusal(alice, kindAndSpec[0], kindAndSpec[1]).isEmpty());
         }
     }
 

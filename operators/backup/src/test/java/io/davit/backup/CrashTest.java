@@ -2,6 +2,7 @@ package io.davit.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.davit.await.Await;
 import io.davit.backup.capture.Captured;
 import io.davit.copies.location.Home;
 import io.davit.crds.backup.Backup;
@@ -332,11 +333,8 @@ class CrashTest {
         assertThat(cleaned).hasSize(3).containsOnly("default/huge/fatal");
     }
 
-    private static void awaitQuiet(OperatorCluster operator) throws InterruptedException {
-        for (int wait = 0; wait < 1000 && !operator.isQuiet(); wait++) {
-            Thread.sleep(20);
-        }
-        assertThat(operator.isQuiet()).isTrue();
+    private static void awaitQuiet(OperatorCluster operator) {
+        Await.atMost(Duration.ofSeconds(30)).alias("the operator is idle").until(operator::isQuiet);
     }
 
     private static Repository repository(Clock clock) throws IOException {

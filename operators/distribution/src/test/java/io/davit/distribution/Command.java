@@ -2,11 +2,11 @@ package io.davit.distribution;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.davit.await.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.concurrent.TimeUnit;
 
 /** A line for the shell, running. */
@@ -44,11 +44,10 @@ final class Command implements AutoCloseable {
 
     /** Waits until it has printed this, and returns all that it has. */
     String await(String text) throws IOException, InterruptedException {
-        Instant end = Instant.now().plus(PATIENCE);
-        boolean ended = false;
-        while (!printed().contains(text) && !ended && Instant.now().isBefore(end)) {
-            ended = process.waitFor(50, TimeUnit.MILLISECONDS);
-        }
+        Await.atMost(PATIENCE)
+                .pollInterval(Duration.ofMillis(50))
+                .alias(line)
+                .until(this::printed, printed -> printed.contains(text) || !process.isAlive());
         assertThat(printed()).as(line).contains(text);
         return printed();
     }

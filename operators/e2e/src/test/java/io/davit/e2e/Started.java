@@ -1,12 +1,16 @@
 package io.davit.e2e;
 
+import io.davit.await.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.awaitility.core.ConditionTimeoutException;
 
 /**
  * A command that runs.
@@ -26,19 +30,18 @@ public record Started(String command, Process process, Path output) implements A
 
     /** Waits until it writes a line that begins like this. */
     public String awaitLine(String beginning) throws IOException, InterruptedException {
-        long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(MINUTES);
-        while (true) {
-            boolean over = !process.isAlive() || System.nanoTime() > end;
-            Optional<String> line =
-                    lines().stream().filter(each -> each.startsWith(beginning)).findFirst();
-            if (line.isPresent()) {
-                return line.get();
-            }
-            if (over) {
-                throw failed("did not say '" + beginning + "'");
-            }
-            TimeUnit.MILLISECONDS.sleep(100);
+        try {
+            Await.atMost(Duration.ofMinutes(MINUTES))
+                    .pollInterval(Duration.ofMillis(100))
+                    .until(() -> !process.isAlive() || line(beginning).isPresent());
+            return line(beginning).orElseThrow();
+        } catch (ConditionTimeoutException | NoSuchElementException _) {
+            throw failed("did not print '" + beginning + "'");
         }
+    }
+
+    private Optional<String> line(String beginning) throws IOException {
+        return lines().stream().filter(each -> each.startsWith(beginning)).findFirst();
     }
 
     private AssertionError failed(String how) throws IOException {

@@ -2,6 +2,7 @@ package io.davit.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.davit.await.Await;
 import io.davit.crds.Manifests;
 import io.davit.test.DavitExtension;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -11,7 +12,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
+import java.time.Duration;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -88,13 +89,10 @@ class AccessPolicyTest {
         create(DAVIT.client(), USERS);
         create(DAVIT.client(), OPERATOR.formatted(rules("cluster.yaml"), rules("watched.yaml")));
         create(DAVIT.client(), Manifests.ofAccess(EtcdOperators.class));
-        Instant end = Instant.now().plusSeconds(20);
-        while (refusal("alice", "EtcdSnapshot", CONNECTION).isEmpty()) {
-            assertThat(Instant.now())
-                    .as("policies hold a moment after they were made")
-                    .isBefore(end);
-            Thread.sleep(50);
-        }
+        Await.atMost(Duration.ofSeconds(20))
+                .pollInterval(Duration.ofMillis(50))
+                .alias("the policies are enforced")
+                .until(() -> !refusal("alice", "EtcdSnapshot", CONNECTION).isEmpty());
     }
 
     private static String rules(String file) throws IOException {

@@ -3,6 +3,7 @@ package io.davit.etcd;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.davit.await.Await;
 import io.davit.copies.command.DataMover;
 import io.davit.copies.command.OwnPod;
 import io.davit.copies.command.OwnPods;
@@ -165,10 +166,9 @@ class RestoredClaimTest {
         try (ExecutorService operator = Executors.newVirtualThreadPerTaskExecutor()) {
             Future<EtcdRestore.Status> restored =
                     operator.submit(() -> rebuilding.rebuild(restore(cluster), doing -> {}));
-            while (!turn.hasQueuedThreads()) {
-                assertThat(restored).as("it waits for its turn").isNotDone();
-                Thread.sleep(20);
-            }
+            Await.atMost(Duration.ofMinutes(1))
+                    .failFast("the restore did not wait for its turn", restored::isDone)
+                    .until(turn::hasQueuedThreads);
             turn.release();
             assertThat(restored.get().members()).containsExactly("etcd-0");
             assertThat(turn.availablePermits()).isOne();

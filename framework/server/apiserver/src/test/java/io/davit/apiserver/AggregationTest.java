@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpsExchange;
+import io.davit.await.Await;
 import io.davit.model.json.Json;
 import java.io.IOException;
 import java.net.Socket;
@@ -11,7 +12,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.function.Predicate;
@@ -122,15 +122,11 @@ class AggregationTest {
                         .encodeToString(extension.authorityPem().getBytes(StandardCharsets.UTF_8)));
     }
 
-    private JsonNode await(String path, Predicate<JsonNode> wanted) throws Exception {
-        Instant end = Instant.now().plus(Duration.ofSeconds(30));
-        JsonNode found = admin("GET", path, "");
-        while (!wanted.test(found) && Instant.now().isBefore(end)) {
-            Thread.sleep(50);
-            found = admin("GET", path, "");
-        }
-        assertThat(wanted.test(found)).as(found.toString()).isTrue();
-        return found;
+    private JsonNode await(String path, Predicate<JsonNode> wanted) {
+        return Await.atMost(Duration.ofSeconds(30))
+                .pollInterval(Duration.ofMillis(50))
+                .alias(path)
+                .until(() -> admin("GET", path, ""), wanted);
     }
 
     private static JsonNode available(JsonNode apiService) {

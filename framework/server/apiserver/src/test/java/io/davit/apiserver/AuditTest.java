@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.apiserver.audit.AuditOptions;
 import io.davit.apiserver.audit.AuditPolicy;
+import io.davit.await.Await;
 import io.davit.model.json.Json;
 import java.io.IOException;
 import java.io.InputStream;
@@ -11,6 +12,7 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -173,15 +175,15 @@ class AuditTest {
     }
 
     /** The events of a request, once there are so many. */
-    private static List<JsonNode> events(String id, int number) throws Exception {
-        List<JsonNode> found = List.of();
-        for (int i = 0; i < 200 && found.size() < number; i++) {
-            Thread.sleep(10);
-            found = log().lines()
-                    .filter(line -> line.contains("\"auditID\":\"" + id + "\""))
-                    .map(Json::parse)
-                    .toList();
-        }
+    private static List<JsonNode> events(String id, int number) {
+        List<JsonNode> found = Await.atMost(Duration.ofSeconds(10))
+                .alias(number + " audit events")
+                .until(
+                        () -> log().lines()
+                                .filter(line -> line.contains("\"auditID\":\"" + id + "\""))
+                                .map(Json::parse)
+                                .toList(),
+                        events -> events.size() >= number);
         assertThat(found).hasSize(number);
         return found;
     }

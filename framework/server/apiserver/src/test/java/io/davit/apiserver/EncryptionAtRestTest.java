@@ -2,12 +2,14 @@ package io.davit.apiserver;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.davit.await.Await;
 import io.davit.model.json.Json;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Base64;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -72,10 +74,10 @@ class EncryptionAtRestTest {
         assertThat(send(200, "PUT", SECRETS + "/one", made.toString())).isEqualTo(made);
 
         configure("{aesgcm: {keys: [" + key(2) + ", " + key(1) + "]}}");
-        for (int i = 0; i < 500 && stored("one").contains(":key1:"); i++) {
-            Thread.sleep(20);
+        Await.atMost(Duration.ofSeconds(20)).alias("the new key is in use").until(() -> {
             send(200, "PUT", SECRETS + "/one", secret("one"));
-        }
+            return !stored("one").contains(":key1:");
+        });
 
         assertThat(stored("one")).startsWith("k8s:enc:aesgcm:v1:key2:");
         String then = "?resourceVersionMatch=Exact&resourceVersion="

@@ -2,6 +2,7 @@ package io.davit.apiserver;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.davit.await.Await;
 import io.davit.pki.HostNames;
 import io.davit.pki.Keyring;
 import io.davit.storage.memory.MemoryStore;
@@ -24,13 +25,10 @@ class EventTtlTest {
             DavitServerOptions options = DavitServerOptions.of(store, keyring);
             try (DavitServer server = DavitServer.start(options.withEventTtl(Duration.ofMillis(50)))) {
                 assertThat(server.options().eventTtl()).isEqualTo(Duration.ofMillis(50));
-                for (int i = 0;
-                        i < 500 && store.get("/registry/events/default/e").isPresent();
-                        i++) {
-                    Thread.sleep(20);
-                }
+                Await.atMost(Duration.ofSeconds(10))
+                        .untilAsserted(() -> assertThat(store.get("/registry/events/default/e"))
+                                .isEmpty());
             }
-            assertThat(store.get("/registry/events/default/e")).isEmpty();
         }
     }
 

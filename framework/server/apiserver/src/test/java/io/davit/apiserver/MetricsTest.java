@@ -2,10 +2,12 @@ package io.davit.apiserver;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.davit.await.Await;
 import java.io.InputStream;
 import java.net.URI;
 import java.net.http.HttpResponse;
 import java.net.http.WebSocket;
+import java.time.Duration;
 import java.util.Arrays;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -102,10 +104,8 @@ class MetricsTest {
 
         socket.abort();
         stream.body().close();
-        for (int i = 0; i < 100 && value(watches) > 0; i++) {
-            Thread.sleep(20);
-        }
-        assertThat(value(watches)).isZero();
+        Await.atMost(Duration.ofSeconds(10))
+                .untilAsserted(() -> assertThat(value(watches)).isZero());
     }
 
     @Test

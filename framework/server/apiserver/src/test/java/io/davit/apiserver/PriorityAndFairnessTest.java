@@ -2,6 +2,7 @@ package io.davit.apiserver;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.davit.await.Await;
 import io.davit.model.json.Json;
 import io.davit.registry.metrics.FlowMetrics;
 import io.davit.registry.metrics.Gauge;
@@ -10,6 +11,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -126,11 +128,9 @@ class PriorityAndFairnessTest {
         await(FlowMetrics.EXECUTING, level, number);
     }
 
-    private static void await(Gauge gauge, String level, int number) throws Exception {
-        for (int i = 0; i < 1000 && gauge.with(level, level).sum() != number; i++) {
-            Thread.sleep(10);
-        }
-        assertThat(gauge.with(level, level).sum()).isEqualTo(number);
+    private static void await(Gauge gauge, String level, int number) {
+        Await.atMost(Duration.ofSeconds(10))
+                .untilAsserted(() -> assertThat(gauge.with(level, level).sum()).isEqualTo(number));
     }
 
     private static String uid(String object) throws Exception {

@@ -2,9 +2,11 @@ package io.davit.apiserver;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.davit.await.Await;
 import io.davit.model.json.Json;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -217,14 +219,11 @@ class TimeTravelTest {
         assertThat(status.at("/details/causes/0/field").asString()).isEqualTo("resourceVersionMatch");
     }
 
-    private void await(String path) throws Exception {
-        for (int i = 0; i < 100; i++) {
-            if (server.send("GET", path, "", LocalServer.ADMIN).statusCode() == 200) {
-                return;
-            }
-            Thread.sleep(50);
-        }
-        throw new AssertionError(path + " is not served");
+    private void await(String path) {
+        Await.atMost(Duration.ofSeconds(10))
+                .pollInterval(Duration.ofMillis(50))
+                .alias(path + " is served")
+                .until(() -> server.send("GET", path, "", LocalServer.ADMIN).statusCode(), code -> code == 200);
     }
 
     private ObjectNode write(String method, String path, String body) throws Exception {

@@ -2,6 +2,7 @@ package io.davit.test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.davit.await.Await;
 import io.davit.model.json.Json;
 import io.davit.pki.ClientTls;
 import java.net.URI;
@@ -270,11 +271,10 @@ class HostileTest {
 
     private void define(String kind, String properties, String more) throws Exception {
         assertThat(define(DEFINITIONS, kind, properties, more).code()).isEqualTo(201);
-        while (http.send(request("GET", OBJECTS + plural(kind), JSON, "").build(), BodyHandlers.ofByteArray())
-                        .statusCode()
-                != 200) {
-            Thread.onSpinWait();
-        }
+        HttpRequest list = request("GET", OBJECTS + plural(kind), JSON, "").build();
+        Await.atMost(Duration.ofMinutes(1))
+                .alias(kind + " is served")
+                .until(() -> http.send(list, BodyHandlers.ofByteArray()).statusCode(), code -> code == 200);
     }
 
     private Reply define(String path, String kind, String properties, String more) throws Exception {

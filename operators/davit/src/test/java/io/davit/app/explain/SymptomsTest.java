@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.davit.app.Davit;
 import io.davit.app.server.Launch;
 import io.davit.app.server.Reach;
+import io.davit.await.Await;
 import io.davit.controllers.ControlPlane;
 import io.davit.node.Nodes;
 import io.davit.node.simulation.SimulatedRuntime;
@@ -22,6 +23,7 @@ import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -148,16 +150,10 @@ class SymptomsTest {
     }
 
     /** Until the cluster has come that far, the answer is another. */
-    private static void explains(String question, String... expected) throws InterruptedException {
-        String said = "";
-        for (int i = 0; i < 300; i++) {
-            said = explain(question);
-            if (List.of(expected).stream().allMatch(said::contains)) {
-                return;
-            }
-            Thread.sleep(100);
-        }
-        assertThat(said).contains(expected);
+    private static void explains(String question, String... expected) {
+        Await.atMost(Duration.ofMinutes(1))
+                .pollInterval(Duration.ofMillis(100))
+                .untilAsserted(() -> assertThat(explain(question)).contains(expected));
     }
 
     private static String explain(String question) {

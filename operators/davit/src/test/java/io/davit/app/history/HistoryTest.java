@@ -7,6 +7,7 @@ import io.davit.apiserver.DavitServer;
 import io.davit.apiserver.DavitServerOptions;
 import io.davit.app.client.Access;
 import io.davit.app.client.ClientException;
+import io.davit.await.Await;
 import io.davit.model.json.Json;
 import io.davit.pki.HostNames;
 import io.davit.pki.Keyring;
@@ -23,6 +24,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -191,9 +193,10 @@ class HistoryTest {
         String jars = "/apis/example.com/v1/namespaces/shop/jars";
         write("POST", "/api/v1/namespaces", "{\"metadata\":{\"name\":\"shop\"}}");
         String jar = "{\"apiVersion\":\"example.com/v1\",\"kind\":\"Jar\",\"metadata\":{\"name\":\"j\"%s},\"size\":%d}";
-        for (int i = 0; i < 100 && send("GET", jars, "").statusCode() != 200; i++) {
-            Thread.sleep(50);
-        }
+        Await.atMost(Duration.ofSeconds(10))
+                .pollInterval(Duration.ofMillis(50))
+                .alias(jars + " is served")
+                .until(() -> send("GET", jars, "").statusCode(), code -> code == 200);
         long first = write("POST", jars, jar.formatted("", 1));
         write("PUT", jars + "/j", jar.formatted(",\"resourceVersion\":\"" + first + "\"", 2));
 

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.app.Davit;
+import io.davit.await.Await;
 import io.davit.containers.linux.Host;
 import io.davit.containers.linux.Programs;
 import java.io.IOException;
@@ -18,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
 /**
@@ -267,18 +267,7 @@ final class TestMachine implements AutoCloseable {
 
     /** Repeats assertions until they hold. */
     static void eventually(Runnable assertions) {
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
-        while (true) {
-            try {
-                assertions.run();
-                return;
-            } catch (AssertionError e) {
-                if (System.nanoTime() > deadline) {
-                    throw e;
-                }
-                LockSupport.parkNanos(Duration.ofMillis(300).toNanos());
-            }
-        }
+        Await.atMost(PATIENCE).pollInterval(Duration.ofMillis(300)).untilAsserted(assertions::run);
     }
 
     static List<String> java(String... arguments) {

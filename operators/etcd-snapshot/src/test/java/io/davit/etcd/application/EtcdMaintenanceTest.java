@@ -3,6 +3,7 @@ package io.davit.etcd.application;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.davit.await.Await;
 import io.davit.crds.etcd.EtcdMaintenance;
 import io.davit.etcd.member.Member;
 import io.davit.storage.etcd.EtcdServer;
@@ -11,6 +12,7 @@ import io.davit.test.OperatorTest;
 import io.davit.test.TestCluster;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -69,10 +71,9 @@ class EtcdMaintenanceTest {
                     """);
             EtcdMaintenance full = cluster.apply(maintenance("full", etcd.url()));
 
-            for (int tries = 0; tries < 300 && !member.alarms().isEmpty(); tries++) {
-                Thread.sleep(100);
-            }
-            assertThat(member.alarms()).isEmpty();
+            Await.atMost(Duration.ofMinutes(1))
+                    .pollInterval(Duration.ofMillis(100))
+                    .untilAsserted(() -> assertThat(member.alarms()).isEmpty());
             assertThat(cluster.await(EtcdMaintenance.class, "full").getStatus()).isNull();
 
             cluster.delete(binding);

@@ -3,6 +3,7 @@ package io.davit.etcd.application;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.davit.await.Await;
 import io.davit.copies.command.OwnPod;
 import io.davit.copies.command.OwnPods;
 import io.davit.copies.command.Pods;
@@ -234,19 +235,17 @@ class EtcdRestoreTest {
     }
 
     /** As if another lost member was being replaced. Etcd refuses it until its members have known each other for some seconds. */
-    private static ListedMember addLearner(Member member, String peer) throws InterruptedException {
-        while (true) {
-            try {
-                assertThat(member.addLearner(List.of(peer))).isTrue();
-                return member.members().stream()
-                        .filter(ListedMember::learner)
-                        .findFirst()
-                        .orElseThrow();
-            } catch (EtcdException e) {
-                assertThat(e).hasMessageContaining("unhealthy cluster");
-                Thread.sleep(200);
-            }
-        }
+    private static ListedMember addLearner(Member member, String peer) {
+        boolean added = Await.atMost(Duration.ofMinutes(1))
+                .pollInterval(Duration.ofMillis(200))
+                .ignoreExceptionsMatching(e -> e instanceof EtcdException
+                        && String.valueOf(e.getMessage()).contains("unhealthy cluster"))
+                .until(() -> member.addLearner(List.of(peer)), _ -> true);
+        assertThat(added).isTrue();
+        return member.members().stream()
+                .filter(ListedMember::learner)
+                .findFirst()
+                .orElseThrow();
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.davit.etcd.application;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.davit.await.Await;
 import io.davit.crds.backup.BackupRun;
 import io.davit.crds.etcd.EtcdMaintenance;
 import io.davit.crds.etcd.EtcdSnapshot;
@@ -134,9 +135,10 @@ class EtcdSnapshotOperatorTest {
             Run first = repository.runs(namespace + "/etcd/main").getFirst();
             long snapshot = SnapshotFacts.of(first).revision();
             Chain chain = SnapshotCopies.chain(repository, first);
-            for (int tries = 0; tries < 600 && chain.end().isEmpty(); tries++) {
-                Thread.sleep(100);
-            }
+            Await.atMost(Duration.ofMinutes(1))
+                    .pollInterval(Duration.ofMillis(100))
+                    .alias("a change is recorded")
+                    .until(() -> chain.end().isPresent());
             assertThat(chain.after(snapshot, Long.MAX_VALUE).last()).isEqualTo(snapshot + 1);
 
             cluster.advance(Duration.ofMinutes(1)); // past the periodic checks of a running recording

@@ -9,6 +9,7 @@ import io.davit.apiserver.DavitServerOptions;
 import io.davit.apiserver.audit.AuditOptions;
 import io.davit.apiserver.audit.AuditPolicy;
 import io.davit.apiserver.security.StaticToken;
+import io.davit.await.Await;
 import io.davit.operator.runtime.Operators;
 import io.davit.pki.HostNames;
 import io.davit.pki.Keyring;
@@ -202,12 +203,8 @@ class HpaApplicationTest {
                 .build();
     }
 
-    private static void await(String what, Callable<Boolean> condition) throws Exception {
-        Instant end = Instant.now().plusSeconds(30);
-        while (!condition.call()) {
-            assertThat(Instant.now()).as(what).isBefore(end);
-            Thread.sleep(20);
-        }
+    private static void await(String what, Callable<Boolean> condition) {
+        Await.atMost(Duration.ofSeconds(30)).alias(what).until(condition);
     }
 
     /** Lets the operator look at everything again. */

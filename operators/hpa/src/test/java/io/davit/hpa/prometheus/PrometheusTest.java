@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.contentOf;
 import static org.assertj.core.api.Assertions.within;
 
 import com.sun.net.httpserver.HttpServer;
+import io.davit.await.Await;
 import io.davit.hpa.decision.Metrics;
 import io.davit.hpa.decision.Metrics.MissingException;
 import io.davit.hpa.decision.Sample;
@@ -80,14 +81,12 @@ class PrometheusTest {
                 .redirectOutput(folder.resolve("prometheus.log").toFile())
                 .start();
         client = new Prometheus("http://" + address, Duration.ofSeconds(10), Duration.ofMinutes(1), null);
-        Instant end = Instant.now().plusSeconds(30);
-        while (!hasBegun()) {
-            assertThat(Instant.now())
-                    .as(() -> "prometheus answers; it says "
-                            + contentOf(folder.resolve("prometheus.log").toFile()))
-                    .isBefore(end);
-            Thread.sleep(100);
-        }
+        Await.atMost(Duration.ofSeconds(30))
+                .pollInterval(Duration.ofMillis(100))
+                .untilAsserted(() -> assertThat(hasBegun())
+                        .as(() -> "Prometheus is ready; its log: "
+                                + contentOf(folder.resolve("prometheus.log").toFile()))
+                        .isTrue());
     }
 
     static int freePort() throws IOException {

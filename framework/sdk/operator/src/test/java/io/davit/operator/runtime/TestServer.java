@@ -3,6 +3,7 @@ package io.davit.operator.runtime;
 import io.davit.apiserver.DavitServer;
 import io.davit.apiserver.DavitServerOptions;
 import io.davit.apiserver.security.StaticToken;
+import io.davit.await.Await;
 import io.davit.generator.crd.Definitions;
 import io.davit.operator.runtime.api.KubernetesJson;
 import io.davit.pki.HostNames;
@@ -100,14 +101,8 @@ public final class TestServer implements AutoCloseable {
                 .run();
     }
 
-    public static void await(String what, BooleanSupplier condition) throws InterruptedException {
-        long end = System.nanoTime() + LONG.toNanos();
-        while (!condition.getAsBoolean()) {
-            if (System.nanoTime() > end) {
-                throw new AssertionError("not within " + LONG + ": " + what);
-            }
-            Thread.sleep(10);
-        }
+    public static void await(String what, BooleanSupplier condition) {
+        Await.atMost(LONG).alias(what).until(condition::getAsBoolean);
     }
 
     <T extends HasMetadata> T await(Class<T> kind, String name, Predicate<T> condition) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.davit.apiserver.configuration.ConfigurationException;
 import io.davit.apiserver.review.Tokens.Owner;
 import io.davit.apiserver.security.Authenticators;
+import io.davit.await.Await;
 import io.davit.model.json.Json;
 import io.davit.registry.request.Caller;
 import java.nio.charset.StandardCharsets;
@@ -219,10 +220,7 @@ class ConfiguredUsersTest {
         return owner == null ? null : owner.caller().name();
     }
 
-    private static void await(Supplier<Boolean> condition) throws InterruptedException {
-        for (int i = 0; i < 500 && !condition.get(); i++) {
-            Thread.sleep(10);
-        }
-        assertThat(condition.get()).isTrue();
+    private static void await(Supplier<Boolean> condition) {
+        Await.atMost(Duration.ofSeconds(10)).until(condition::get);
     }
 }

@@ -2,11 +2,13 @@ package io.davit.apiserver.published;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.davit.await.Await;
 import io.davit.model.GroupVersionResource;
 import io.davit.model.json.Json;
 import io.davit.registry.Registry;
 import io.davit.storage.memory.MemoryStore;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import org.junit.jupiter.api.Test;
@@ -37,11 +39,11 @@ class TokenUseTest {
                     .write(secret -> secret);
             on("2026-03-04", registry).note("default", "robot");
 
-            long end = System.nanoTime() + 10_000_000_000L;
-            while (read(store, "secrets/default/robot").at("/metadata/labels").isMissingNode()) {
-                assertThat(System.nanoTime()).as("not in time").isLessThan(end);
-                Thread.sleep(5);
-            }
+            Await.atMost(Duration.ofSeconds(10))
+                    .alias("the Secret is labeled")
+                    .until(() -> !read(store, "secrets/default/robot")
+                            .at("/metadata/labels")
+                            .isMissingNode());
             assertThat(read(store, "secrets/default/robot")
                             .at("/metadata/labels/kubernetes.io~1legacy-token-last-used")
                             .asString())

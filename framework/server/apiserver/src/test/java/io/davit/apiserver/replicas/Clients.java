@@ -3,6 +3,7 @@ package io.davit.apiserver.replicas;
 import static io.davit.storage.etcd.Linearizability.ABSENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.davit.await.Await;
 import io.davit.model.json.Json;
 import io.davit.storage.etcd.Linearizability;
 import io.davit.storage.etcd.Linearizability.Action;
@@ -48,10 +49,8 @@ final class Clients {
     }
 
     /** Returns when so many writes were acknowledged. */
-    void await(int writes) throws InterruptedException {
-        while (written() < writes) {
-            Thread.sleep(PAUSE);
-        }
+    void await(int writes) {
+        Await.atMost(Duration.ofMinutes(10)).alias(writes + " writes").until(this::written, count -> count >= writes);
     }
 
     void stop() {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.davit.apiserver.DavitServer;
 import io.davit.apiserver.DavitServerOptions;
+import io.davit.await.Await;
 import io.davit.model.GroupVersionResource;
 import io.davit.model.json.Json;
 import io.davit.pki.HostNames;
@@ -93,9 +94,13 @@ class ReplicasTest {
         for (int i = 0; i < 5; i++) {
             String plural = "things" + i;
             servers.ask(i % SERVERS, "POST", DEFINITIONS, definition(plural));
-            while (!isEstablished(servers.ask(i % SERVERS, "GET", DEFINITIONS + "/" + plural + ".example.com", ""))) {
-                Thread.onSpinWait();
-            }
+            int server = i % SERVERS;
+            // No interval: the resource must be served everywhere as soon as it is established.
+            Await.atMost(Duration.ofMinutes(1))
+                    .pollInterval(Duration.ZERO)
+                    .alias(plural + " is established")
+                    .until(() ->
+                            isEstablished(servers.ask(server, "GET", DEFINITIONS + "/" + plural + ".example.com", "")));
             String path = "/apis/example.com/v1/namespaces/default/" + plural;
             servers.ask(
                     (i + 1) % SERVERS,

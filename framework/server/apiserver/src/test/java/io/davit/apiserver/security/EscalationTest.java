@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.apiserver.DavitServer;
 import io.davit.apiserver.DavitServerOptions;
+import io.davit.await.Await;
 import io.davit.kinds.codec.YamlBody;
 import io.davit.model.json.Json;
 import io.davit.pki.ClientTls;
@@ -23,6 +24,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
@@ -139,15 +141,13 @@ class EscalationTest {
         String path = (version.contains("/") ? "/apis/" : "/api/") + version + "/"
                 + (namespace.isEmpty() ? "" : "namespaces/" + namespace + "/")
                 + PLURALS.get(object.path("kind").asString());
-        for (int attempt = 0; ; attempt++) {
-            HttpResponse<String> answer = send(ADMIN, "POST", path, Json.text(object), Json.object());
-            // a resource is served a moment after its definition
-            if (answer.statusCode() != 404 || attempt == 200) {
-                assertThat(answer.statusCode()).as(answer.body()).isEqualTo(201);
-                return;
-            }
-            Thread.sleep(10);
-        }
+        // A custom resource is served shortly after its CRD is created.
+        HttpResponse<String> answer = Await.atMost(Duration.ofSeconds(10))
+                .alias(path + " is served")
+                .until(
+                        () -> send(ADMIN, "POST", path, Json.text(object), Json.object()),
+                        response -> response.statusCode() != 404);
+        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(201);
     }
 
     private String token(String account) throws Exception {

@@ -3,6 +3,7 @@ package io.davit.registry.crd;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.davit.await.Await;
 import io.davit.model.GroupVersionResource;
 import io.davit.model.error.ApiException;
 import io.davit.model.json.Json;
@@ -17,6 +18,7 @@ import io.davit.registry.webhook.WebhookFailure;
 import io.davit.registry.write.WriteOptions;
 import io.davit.storage.memory.MemoryStore;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -66,9 +68,9 @@ class ConversionTest {
                         "size":{"type":"integer"}}}}}}}]}}
                 """.getBytes(java.nio.charset.StandardCharsets.UTF_8));
         create(DEFINITIONS, crd);
-        while (registry.catalog().find(resource("v2")) == null) {
-            Thread.sleep(10);
-        }
+        Await.atMost(Duration.ofMinutes(1))
+                .alias("v2 is served")
+                .until(() -> registry.catalog().find(resource("v2")) != null);
     }
 
     @AfterEach
@@ -151,9 +153,9 @@ class ConversionTest {
                         Target.of(definitions, "", "routes.example.com"),
                         io.davit.registry.write.DeleteRequest.PLAIN,
                         WriteOptions.system());
-        while (registry.catalog().find(resource("v1")) != null) {
-            Thread.sleep(10);
-        }
+        Await.atMost(Duration.ofMinutes(1))
+                .alias("v1 is not served")
+                .until(() -> registry.catalog().find(resource("v1")) == null);
         assertThat(store.list("/registry/example.com/routes/", null, 0, 0).entries())
                 .isEmpty();
     }

@@ -2,6 +2,7 @@ package io.davit.registry.events;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.davit.await.Await;
 import io.davit.registry.LocalRegistry;
 import io.davit.registry.request.Target;
 import java.time.Clock;
@@ -87,10 +88,9 @@ class EventExpiryTest {
         create("a", "");
         try (EventExpiry expiry = EventExpiry.start(
                 local.store(), local.registry().catalog(), Duration.ofMillis(100), Clock.systemUTC())) {
-            for (int i = 0; i < 500 && !names().isEmpty(); i++) {
-                Thread.sleep(20);
-            }
-            assertThat(names()).as("after %s", expiry).isEmpty();
+            Await.atMost(Duration.ofSeconds(10))
+                    .untilAsserted(
+                            () -> assertThat(names()).as("after %s", expiry).isEmpty());
         }
     }
 

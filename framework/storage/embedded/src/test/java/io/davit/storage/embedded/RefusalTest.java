@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import io.davit.await.Await;
 import io.davit.storage.Entry;
 import io.davit.storage.Outcome;
 import io.davit.storage.Page;
@@ -15,6 +16,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +24,6 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -366,14 +367,11 @@ class RefusalTest {
 
     /** RocksDB looks every five seconds whether it can go on. */
     private static Outcome onceThereIsRoom(Supplier<Outcome> write) {
-        while (true) {
-            try {
-                return write.get();
-            } catch (StoreException e) {
-                assertThat(e).hasMessageContaining("is full").hasMessageContaining("shortly after space is freed");
-                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
-            }
-        }
+        return Await.atMost(Duration.ofMinutes(2))
+                .ignoreExceptionsMatching(e -> e instanceof StoreException
+                        && String.valueOf(e.getMessage()).contains("is full")
+                        && String.valueOf(e.getMessage()).contains("shortly after space is freed"))
+                .until(write::get, _ -> true);
     }
 
     // A disk that fails

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.davit.await.Await;
 import io.davit.model.GroupResource;
 import io.davit.storage.Entry;
 import io.davit.storage.Store;
@@ -13,6 +14,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -97,10 +99,8 @@ class EncryptionTest {
         }
     }
 
-    private static void awaitOutdated(Store secrets) throws InterruptedException {
-        while (!secrets.isOutdated(ONE)) {
-            Thread.sleep(20);
-        }
+    private static void awaitOutdated(Store secrets) {
+        Await.atMost(Duration.ofSeconds(30)).alias("the value is outdated").until(() -> secrets.isOutdated(ONE));
     }
 
     @Test

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.davit.await.Await;
 import io.davit.storage.Change;
 import io.davit.storage.Entry;
 import io.davit.storage.Outcome;
@@ -20,6 +21,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -192,17 +194,9 @@ class FailingEtcdTest {
 
     /** Members that have just been frozen may need longer than a client would wait. */
     private static void catchUp(EtcdStore store) {
-        long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
-        while (true) {
-            try {
-                store.catchUp();
-                return;
-            } catch (UnavailableException e) {
-                if (System.nanoTime() > deadline) {
-                    throw e;
-                }
-            }
-        }
+        Await.atMost(Duration.ofMinutes(1))
+                .ignoreExceptionsInstanceOf(UnavailableException.class)
+                .untilAsserted(store::catchUp);
     }
 
     private static List<Long> replayed(EtcdStore store, long start) {

@@ -2,6 +2,7 @@ package io.davit.storage.etcd;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.davit.await.Await;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
@@ -14,9 +15,9 @@ import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -176,18 +177,15 @@ public final class LocalEtcd implements AutoCloseable {
 
     /** Waits until it takes connections. */
     public void awaitReady() {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
-        while (true) {
-            try (Socket socket = new Socket()) {
-                socket.connect(new InetSocketAddress(url.getHost(), url.getPort()), 1000);
-                return;
-            } catch (IOException e) {
-                if (System.nanoTime() > deadline || ProcessHandle.of(pid).isEmpty()) {
-                    throw new IllegalStateException("etcd did not start: " + log + " says why", e);
-                }
-                sleep();
-            }
-        }
+        Await.atMost(Duration.ofSeconds(30))
+                .alias("etcd starts; see " + log)
+                .failFast("etcd exited; see " + log, () -> ProcessHandle.of(pid).isEmpty())
+                .ignoreExceptionsInstanceOf(IOException.class)
+                .untilAsserted(() -> {
+                    try (Socket socket = new Socket()) {
+                        socket.connect(new InetSocketAddress(url.getHost(), url.getPort()), 1000);
+                    }
+                });
     }
 
     /** Whether the other members of its cluster follow it. */
@@ -248,14 +246,6 @@ public final class LocalEtcd implements AutoCloseable {
             return socket.getLocalPort();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
-        }
-    }
-
-    private static void sleep() {
-        try {
-            Thread.sleep(10);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.davit.storage.etcd;
 
 import com.google.protobuf.ByteString;
+import io.davit.await.Await;
 import io.davit.storage.UnavailableException;
 import io.davit.storage.etcd.connection.Members;
 import io.etcd.jetcd.api.CompactionRequest;
@@ -15,8 +16,8 @@ import io.etcd.jetcd.api.StatusRequest;
 import io.etcd.jetcd.api.StatusResponse;
 import io.grpc.InsecureChannelCredentials;
 import java.net.URI;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 /** Other programs that use the same etcd. */
 final class Others implements AutoCloseable {
@@ -64,21 +65,12 @@ final class Others implements AutoCloseable {
 
     /** Waits until the members have a leader, for a minute at most. */
     void awaitLeader() {
-        long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
-        while (true) {
-            try {
-                var _ = members.read(
-                        KVGrpc.getRangeMethod(),
-                        RangeRequest.newBuilder()
-                                .setKey(ByteString.copyFromUtf8("any"))
-                                .build());
-                return;
-            } catch (UnavailableException e) {
-                if (System.nanoTime() > deadline) {
-                    throw e;
-                }
-            }
-        }
+        RangeRequest any =
+                RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("any")).build();
+        Await.atMost(Duration.ofMinutes(1))
+                .ignoreExceptionsInstanceOf(UnavailableException.class)
+                .alias("etcd has a leader")
+                .until(() -> members.read(KVGrpc.getRangeMethod(), any), _ -> true);
     }
 
     /** Whether the member that is asked leads the others. */

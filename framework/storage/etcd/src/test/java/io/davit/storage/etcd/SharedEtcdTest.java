@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.davit.await.Await;
 import io.davit.storage.Change;
 import io.davit.storage.CompactedException;
 import io.davit.storage.Entry;
@@ -139,11 +140,9 @@ class SharedEtcdTest {
                 AutoCloseable _ = store.compactKeeping(Duration.ofMillis(300));
                 AutoCloseable _ = other.compactKeeping(Duration.ofMillis(300))) {
             long old = others.put("/registry/turns/a", "1");
-            long deadline = System.nanoTime() + Duration.ofSeconds(20).toNanos();
-            while ((store.compactedRevision() < old || other.compactedRevision() < old)
-                    && System.nanoTime() < deadline) {
-                Thread.sleep(20);
-            }
+            Await.atMost(Duration.ofSeconds(20))
+                    .alias("both stores are compacted")
+                    .until(() -> store.compactedRevision() >= old && other.compactedRevision() >= old);
             assertThat(store.compactedRevision()).isGreaterThanOrEqualTo(old);
             assertThat(other.compactedRevision()).isGreaterThanOrEqualTo(old);
         }

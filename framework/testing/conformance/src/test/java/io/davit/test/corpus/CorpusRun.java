@@ -1,7 +1,8 @@
 package io.davit.test.corpus;
 
-import io.davit.model.json.Json;
+import io.davit.await.Await;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,7 +14,6 @@ import tools.jackson.databind.node.ObjectNode;
 /** Installs a definition and asks what its cases ask, one after another. */
 final class CorpusRun {
 
-    private static final int TRIES = 100;
     private static final Map<String, String> PATCHES = Map.of(
             "merge", "application/merge-patch+json",
             "apply", "application/apply-patch+yaml",
@@ -57,19 +57,19 @@ final class CorpusRun {
         }
     }
 
-    private void awaitEstablished() throws IOException, InterruptedException {
-        JsonNode status = Json.object();
-        for (int i = 0; i < TRIES; i++) {
-            status = wire.get(definition.ownPath()).body().path("status");
-            for (JsonNode condition : status.path("conditions")) {
-                if (condition.path("type").asString().equals("Established")
-                        && condition.path("status").asString().equals("True")) {
-                    return;
-                }
-            }
-            Thread.sleep(50);
-        }
-        throw new AssertionError(definition.name() + " is not established: " + status);
+    private void awaitEstablished() {
+        Await.atMost(Duration.ofSeconds(10))
+                .pollInterval(Duration.ofMillis(50))
+                .alias(definition.name() + " is established")
+                .until(
+                        () -> wire.get(definition.ownPath()).body().path("status"),
+                        status -> status.path("conditions")
+                                .valueStream()
+                                .anyMatch(condition -> condition
+                                                .path("type")
+                                                .asString()
+                                                .equals("Established")
+                                        && condition.path("status").asString().equals("True")));
     }
 
     private List<String> run(CorpusCase asked) throws IOException, InterruptedException {

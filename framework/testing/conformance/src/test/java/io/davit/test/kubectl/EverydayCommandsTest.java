@@ -2,11 +2,13 @@ package io.davit.test.kubectl;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.davit.await.Await;
 import io.davit.test.DavitExtension;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -312,11 +314,10 @@ class EverydayCommandsTest {
         return kubectl.run("get", object, "-o", "jsonpath=" + path).ok();
     }
 
-    private static void await(Path run, String text) throws IOException, InterruptedException {
-        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(10);
-        while (!Files.readString(run.resolve("out")).contains(text)) {
-            assertThat(System.nanoTime()).as("waiting for " + text).isLessThan(end);
-            Thread.sleep(50);
-        }
+    private static void await(Path run, String text) {
+        Await.atMost(Duration.ofSeconds(10))
+                .pollInterval(Duration.ofMillis(50))
+                .untilAsserted(
+                        () -> assertThat(Files.readString(run.resolve("out"))).contains(text));
     }
 }

@@ -1,5 +1,6 @@
 package io.davit.repository.blobstore;
 
+import io.davit.await.Await;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -7,7 +8,10 @@ import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import org.awaitility.core.ConditionTimeoutException;
+import org.awaitility.core.TerminalFailureException;
 
 /** A real S3 server on this machine, Versity's, if it is there: {@code go install github.com/versity/versitygw/cmd/versitygw@latest}. */
 public final class S3Gateway implements AutoCloseable {
@@ -51,16 +55,15 @@ public final class S3Gateway implements AutoCloseable {
     }
 
     private void await(int port, Path log) throws IOException, InterruptedException {
-        for (int tries = 0; tries < 300 && server.isAlive(); tries++) {
-            try {
-                new Socket(InetAddress.getLoopbackAddress(), port).close();
-                return;
-            } catch (IOException notYet) {
-                Thread.sleep(50);
-            }
+        try {
+            Await.atMost(Duration.ofSeconds(20))
+                    .failFast(() -> !server.isAlive())
+                    .ignoreExceptionsInstanceOf(IOException.class)
+                    .untilAsserted(() -> new Socket(InetAddress.getLoopbackAddress(), port).close());
+        } catch (ConditionTimeoutException | TerminalFailureException e) {
+            close();
+            throw new IOException("versitygw did not start: " + Files.readString(log), e);
         }
-        close();
-        throw new IOException("versitygw did not start: " + Files.readString(log));
     }
 
     public S3Bucket bucket() {

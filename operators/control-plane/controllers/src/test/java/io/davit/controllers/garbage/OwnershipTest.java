@@ -2,6 +2,7 @@ package io.davit.controllers.garbage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.davit.await.Await;
 import io.davit.controllers.ControlPlane;
 import io.davit.test.DavitExtension;
 import io.davit.test.RunningDavit;
@@ -17,6 +18,7 @@ import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +28,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
@@ -41,7 +44,6 @@ class OwnershipTest {
 
     private static final int OBJECTS = 12;
     private static final int DELETIONS = 4;
-    private static final long PATIENCE = TimeUnit.MINUTES.toNanos(1);
 
     private static KubernetesClient client;
     private static ControlPlane controllers;
@@ -166,17 +168,19 @@ class OwnershipTest {
     }
 
     /** Waits until the cluster is as the model, and looks again when the collector has nothing to do any more. */
-    private void agrees(String when) throws InterruptedException {
-        long end = System.nanoTime() + PATIENCE;
-        int quiet = 0;
-        while (quiet < 3) {
-            boolean same = present().equals(model.left());
-            quiet = same && controllers.isQuiet() ? quiet + 1 : 0;
-            if (System.nanoTime() > end) {
-                assertThat(present()).as(when).isEqualTo(model.left());
-            }
-            Thread.sleep(5);
-        }
+    private void agrees(String when) {
+        AtomicInteger idlePolls = new AtomicInteger();
+        Await.atMost(Duration.ofMinutes(1))
+                .pollInterval(Duration.ofMillis(5))
+                .alias(when)
+                .untilAsserted(() -> {
+                    int before = idlePolls.getAndSet(0);
+                    assertThat(present()).isEqualTo(model.left());
+                    idlePolls.set(controllers.isQuiet() ? before + 1 : 0);
+                    assertThat(idlePolls)
+                            .as("consecutive polls with idle controllers")
+                            .hasValue(3);
+                });
     }
 
     private Map<String, Set<String>> present() {

@@ -2,6 +2,7 @@ package io.davit.controllers.nodes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.davit.await.Await;
 import io.davit.controllers.ControlPlane;
 import io.davit.test.DavitExtension;
 import io.davit.test.RunningDavit;
@@ -9,6 +10,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -47,9 +49,7 @@ class ForcedDetachmentTest {
         client.resource(POD).create();
         HasMetadata attachment = client.resource(ATTACHMENT).create();
         try (ControlPlane controllers = ControlPlane.start(davit.config("admin"), List.of(new ForcedDetachment()))) {
-            while (!controllers.isQuiet()) {
-                Thread.sleep(10);
-            }
+            Await.atMost(Duration.ofMinutes(1)).until(controllers::isQuiet);
             assertThat(client.resource(attachment).get()).isNotNull();
 
             client.pods()

@@ -2,6 +2,7 @@ package io.davit.controllers.replicas;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.davit.await.Await;
 import io.davit.generator.crd.Definitions;
 import io.davit.test.DavitExtension;
 import io.davit.test.RunningDavit;
@@ -10,12 +11,14 @@ import io.fabric8.kubernetes.client.Config;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
+import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -27,7 +30,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("e2e")
 class ReplicasTest {
 
-    private static final long PATIENCE = 90_000_000_000L;
+    private static final Duration PATIENCE = Duration.ofSeconds(90);
 
     private final RunningDavit davit;
     private final Map<String, Replica> replicas = new HashMap<>();
@@ -83,11 +86,11 @@ class ReplicasTest {
         replica(cutOff).route().mend();
 
         Map<String, String> colours = traffic.stop();
-        long end = System.nanoTime() + PATIENCE;
-        while (!lights().entrySet().containsAll(colours.entrySet()) && System.nanoTime() < end) {
-            Thread.sleep(50);
-        }
-        assertThat(lights()).as("the lights of all lamps that are left").containsAllEntriesOf(colours);
+        Await.atMost(PATIENCE)
+                .pollInterval(Duration.ofMillis(50))
+                .untilAsserted(() -> assertThat(lights())
+                        .as("the lights of all lamps that are left")
+                        .containsAllEntriesOf(colours));
         // What a process had already sent when it was stopped arrives once it goes on; the new leader corrects it.
         assertThat(acts.intruders()).isSubsetOf(stopped);
     }
@@ -132,12 +135,10 @@ class ReplicasTest {
     }
 
     private void await(String what, Callable<Boolean> condition) throws Exception {
-        long end = System.nanoTime() + PATIENCE;
-        while (!condition.call()) {
-            if (System.nanoTime() > end) {
-                throw new AssertionError("not in time: " + what + logs());
-            }
-            Thread.sleep(50);
+        try {
+            Await.atMost(PATIENCE).pollInterval(Duration.ofMillis(50)).until(condition);
+        } catch (ConditionTimeoutException e) {
+            throw new AssertionError("timed out waiting for " + what + logs(), e);
         }
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.app.server.Launch;
 import io.davit.app.server.Reach;
+import io.davit.await.Await;
 import io.davit.dns.ClusterDns;
 import io.davit.storage.compaction.CompactionSchedule;
 import io.davit.storage.embedded.EmbeddedStore;
@@ -62,11 +63,8 @@ class DnsFlagTest {
         client.setTimeout(Duration.ofSeconds(20));
         Message query =
                 Message.newQuery(Record.newRecord(Name.fromString("db.shop.svc.cluster.local."), Type.A, DClass.IN));
-        Message answer = client.send(query);
-        for (int i = 0; i < 600 && answer.getRcode() == Rcode.SERVFAIL; i++) {
-            Thread.sleep(50);
-            answer = client.send(query);
-        }
-        return answer;
+        return Await.atMost(Duration.ofSeconds(30))
+                .pollInterval(Duration.ofMillis(50))
+                .until(() -> client.send(query), answer -> answer.getRcode() != Rcode.SERVFAIL);
     }
 }

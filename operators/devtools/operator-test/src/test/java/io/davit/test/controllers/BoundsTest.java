@@ -2,6 +2,7 @@ package io.davit.test.controllers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.davit.await.Await;
 import io.davit.test.OperatorTest;
 import io.davit.test.TestCluster;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -10,6 +11,7 @@ import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
 import io.fabric8.kubernetes.api.model.policy.v1.EvictionBuilder;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -161,22 +163,16 @@ class BoundsTest {
 
     /** Asks again as long as a budget refuses, as {@code kubectl drain} does. */
     private static void evict(KubernetesClient client, Pod pod) {
-        long end = System.nanoTime() + 60_000_000_000L;
-        while (!client.pods()
-                .inNamespace(pod.getMetadata().getNamespace())
-                .withName(pod.getMetadata().getName())
-                .evict(new EvictionBuilder()
-                        .withNewMetadata()
-                        .withNamespace(pod.getMetadata().getNamespace())
-                        .withName(pod.getMetadata().getName())
-                        .endMetadata()
-                        .build())) {
-            assertThat(System.nanoTime()).as("still refused").isLessThan(end);
-            try {
-                Thread.sleep(20);
-            } catch (InterruptedException e) {
-                throw new IllegalStateException(e);
-            }
-        }
+        String namespace = pod.getMetadata().getNamespace();
+        String name = pod.getMetadata().getName();
+        var eviction = new EvictionBuilder()
+                .withNewMetadata()
+                .withNamespace(namespace)
+                .withName(name)
+                .endMetadata()
+                .build();
+        Await.atMost(Duration.ofMinutes(1))
+                .alias("the eviction of " + name)
+                .until(() -> client.pods().inNamespace(namespace).withName(name).evict(eviction));
     }
 }

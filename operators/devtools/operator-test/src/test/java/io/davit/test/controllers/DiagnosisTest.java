@@ -3,6 +3,7 @@ package io.davit.test.controllers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.davit.await.Await;
 import io.davit.balancer.LoopbackRange;
 import io.davit.balancer.ServiceBalancer;
 import io.davit.controllers.ControlPlane;
@@ -41,6 +42,7 @@ import java.net.URLConnection;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -220,11 +222,9 @@ class DiagnosisTest {
         return davit.client().pods().inNamespace("default").withName(name);
     }
 
-    private static void awaitServed(int clients) throws InterruptedException {
-        for (int i = 0; i < 500 && RUNTIME.served.get() != clients; i++) {
-            Thread.sleep(20);
-        }
-        assertThat(RUNTIME.served).hasValue(clients);
+    private static void awaitServed(int clients) {
+        Await.atMost(Duration.ofSeconds(10))
+                .untilAsserted(() -> assertThat(RUNTIME.served).hasValue(clients));
     }
 
     @Test
@@ -348,27 +348,25 @@ class DiagnosisTest {
         assertThatThrownBy(() -> page(address, "8080")).isInstanceOf(ConnectException.class);
     }
 
-    private static void awaitEvent(String reason) throws InterruptedException {
-        List<String> told = List.of();
-        for (int i = 0; i < 300 && !told.contains(reason); i++) {
-            Thread.sleep(50);
-            told = davit.client().v1().events().inNamespace("default").list().getItems().stream()
-                    .map(Event::getReason)
-                    .toList();
-        }
-        assertThat(told).contains(reason);
+    private static void awaitEvent(String reason) {
+        Await.atMost(Duration.ofSeconds(20))
+                .pollInterval(Duration.ofMillis(50))
+                .untilAsserted(() -> assertThat(davit.client()
+                                .v1()
+                                .events()
+                                .inNamespace("default")
+                                .list()
+                                .getItems())
+                        .extracting(Event::getReason)
+                        .contains(reason));
     }
 
     /** Nodes learn of a Service a moment after its own client does. */
-    private static String awaitPage(String host, String port) throws IOException, InterruptedException {
-        for (int i = 0; i < 200; i++) {
-            try {
-                return page(host, port);
-            } catch (SocketException e) {
-                Thread.sleep(50);
-            }
-        }
-        return page(host, port);
+    private static String awaitPage(String host, String port) {
+        return Await.atMost(Duration.ofSeconds(10))
+                .pollInterval(Duration.ofMillis(50))
+                .ignoreExceptionsInstanceOf(SocketException.class)
+                .until(() -> page(host, port), _ -> true);
     }
 
     @Test

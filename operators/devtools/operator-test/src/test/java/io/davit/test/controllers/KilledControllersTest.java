@@ -2,6 +2,7 @@ package io.davit.test.controllers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.davit.await.Await;
 import io.davit.controllers.ControlPlane;
 import io.davit.node.Nodes;
 import io.davit.node.simulation.SimulatedRuntime;
@@ -17,6 +18,7 @@ import io.fabric8.kubernetes.api.model.batch.v1.JobStatus;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -177,11 +179,9 @@ class KilledControllersTest {
     private static void live(RunningDavit davit, KubernetesClient client, Life life) throws InterruptedException {
         try (ControlPlane mortal = ControlPlane.start(davit.config("admin"), controllers(life))) {
             assertThat(mortal.running()).isNotEmpty();
-            long end = System.nanoTime() + 60_000_000_000L;
-            while (!life.isOver() && !isDone(client)) {
-                assertThat(System.nanoTime()).as("no end, seed " + SEED).isLessThan(end);
-                Thread.sleep(20);
-            }
+            Await.atMost(Duration.ofMinutes(1))
+                    .alias("the controllers finish or are killed, seed " + SEED)
+                    .until(() -> life.isOver() || isDone(client));
         }
     }
 }

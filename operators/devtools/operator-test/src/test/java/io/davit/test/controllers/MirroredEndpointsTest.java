@@ -2,10 +2,12 @@ package io.davit.test.controllers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.davit.await.Await;
 import io.davit.test.OperatorTest;
 import io.davit.test.TestCluster;
 import io.fabric8.kubernetes.api.model.Endpoints;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -49,11 +51,8 @@ class MirroredEndpointsTest {
         await(cluster, List.of());
     }
 
-    private static void await(TestCluster cluster, List<String> wanted) throws InterruptedException {
-        long end = System.nanoTime() + 30_000_000_000L;
-        while (!addresses(cluster).equals(wanted) && System.nanoTime() < end) {
-            Thread.sleep(20);
-        }
-        assertThat(addresses(cluster)).isEqualTo(wanted);
+    private static void await(TestCluster cluster, List<String> wanted) {
+        Await.atMost(Duration.ofSeconds(30))
+                .untilAsserted(() -> assertThat(addresses(cluster)).isEqualTo(wanted));
     }
 }

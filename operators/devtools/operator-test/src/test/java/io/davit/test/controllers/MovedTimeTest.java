@@ -2,6 +2,7 @@ package io.davit.test.controllers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.davit.await.Await;
 import io.davit.test.OperatorTest;
 import io.davit.test.TestCluster;
 import io.fabric8.kubernetes.api.model.Event;
@@ -36,12 +37,11 @@ class MovedTimeTest {
     @EnableAutoConfiguration
     static class WithoutOperators {}
 
-    private static void awaitEvent(TestCluster cluster, String reason) throws InterruptedException {
-        long end = System.nanoTime() + MINUTE.toNanos();
-        while (cluster.list(Event.class).stream().noneMatch(each -> reason.equals(each.getReason()))) {
-            assertThat(System.nanoTime()).as("no Event " + reason).isLessThan(end);
-            Thread.sleep(20);
-        }
+    private static void awaitEvent(TestCluster cluster, String reason) {
+        Await.atMost(MINUTE)
+                .untilAsserted(() -> assertThat(cluster.list(Event.class))
+                        .extracting(Event::getReason)
+                        .contains(reason));
     }
 
     /** Moves to the first seconds of the next minute. */

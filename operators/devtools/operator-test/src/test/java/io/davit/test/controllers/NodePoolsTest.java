@@ -2,6 +2,7 @@ package io.davit.test.controllers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.davit.await.Await;
 import io.davit.controllers.ControlPlane;
 import io.davit.node.Nodes;
 import io.davit.node.simulation.SimulatedRuntime;
@@ -17,7 +18,6 @@ import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -94,13 +94,14 @@ class NodePoolsTest {
         }
     }
 
-    private void advanceUntil(Duration step, BooleanSupplier condition) throws InterruptedException {
-        Instant end = Instant.now().plusSeconds(60);
-        while (!condition.getAsBoolean()) {
-            assertThat(Instant.now()).isBefore(end);
-            clock.advance(step);
-            Thread.sleep(200);
-        }
+    private void advanceUntil(Duration step, BooleanSupplier condition) {
+        Await.atMost(Duration.ofMinutes(1)).pollInterval(Duration.ofMillis(200)).until(() -> {
+            boolean met = condition.getAsBoolean();
+            if (!met) {
+                clock.advance(step);
+            }
+            return met;
+        });
     }
 
     private static int available(KubernetesClient client) {

@@ -1,7 +1,6 @@
 package io.davit.test.controllers;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
+import io.davit.await.Await;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.KubernetesResourceList;
 import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
@@ -13,6 +12,7 @@ import io.fabric8.kubernetes.client.Watcher;
 import io.fabric8.kubernetes.client.WatcherException;
 import io.fabric8.kubernetes.client.dsl.NonNamespaceOperation;
 import io.fabric8.kubernetes.client.dsl.Resource;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -72,11 +72,9 @@ final class Past implements AutoCloseable {
         Collection<HasMetadata> last =
                 new ArrayList<>(client.pods().inNamespace(namespace).list().getItems());
         last.addAll(client.apps().replicaSets().inNamespace(namespace).list().getItems());
-        long end = System.nanoTime() + 30_000_000_000L;
-        while (!last.stream().allMatch(this::isKnown)) {
-            assertThat(System.nanoTime()).as("a watch lags").isLessThan(end);
-            Thread.sleep(10);
-        }
+        Await.atMost(Duration.ofSeconds(30))
+                .alias("the watches catch up")
+                .until(() -> last.stream().allMatch(this::isKnown));
     }
 
     private synchronized boolean isKnown(HasMetadata object) {

@@ -2,6 +2,7 @@ package io.davit.test.controllers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.davit.await.Await;
 import io.davit.test.OperatorTest;
 import io.davit.test.TestCluster;
 import io.fabric8.kubernetes.api.model.Event;
@@ -69,11 +70,9 @@ class RolloutsTest {
     }
 
     /** Events come a little later than what they are about. */
-    private static void awaitScaling(TestCluster cluster, int count) throws InterruptedException {
-        long end = System.nanoTime() + 10_000_000_000L;
-        while (scaling(cluster).size() < count && System.nanoTime() < end) {
-            Thread.sleep(20);
-        }
+    private static void awaitScaling(TestCluster cluster, int count) {
+        Await.atMost(Duration.ofSeconds(10))
+                .untilAsserted(() -> assertThat(scaling(cluster)).hasSizeGreaterThanOrEqualTo(count));
     }
 
     private static Optional<String> progress(Deployment deployment) {

@@ -2,10 +2,12 @@ package io.davit.operator.runtime.schedule;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.davit.await.Await;
 import io.davit.operator.runtime.metrics.QueueMeters;
 import io.davit.operator.runtime.metrics.Telemetry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.micrometer.observation.ObservationRegistry;
+import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.Test;
 
@@ -39,9 +41,7 @@ class KeyLoopTest {
 
             allowed.release(2);
             begun.acquire();
-            while (!loop.isQuiet()) {
-                Thread.onSpinWait();
-            }
+            Await.atMost(Duration.ofSeconds(30)).until(loop::isQuiet);
             assertThat(registry.get("workqueue.work.duration").timer().count()).isEqualTo(2);
             assertThat(registry.get("workqueue.queue.duration").timer().count()).isEqualTo(2);
         }
