@@ -3,6 +3,7 @@ package io.davit.app;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.davit.apiserver.DavitServerOptions;
 import io.davit.app.client.Access;
 import io.davit.app.client.Api;
 import io.davit.app.server.Launch;
@@ -34,7 +35,6 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -73,7 +73,7 @@ class ChartsTest {
                 null,
                 false,
                 Reach.THIS_MACHINE,
-                UnaryOperator.identity(),
+                DavitServerOptions::withServiceAccounts,
                 null));
         client = new KubernetesClientBuilder()
                 .withConfig(Config.fromKubeconfig(host.kubeconfig().toFile()))

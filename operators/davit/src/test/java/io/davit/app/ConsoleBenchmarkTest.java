@@ -70,7 +70,11 @@ class ConsoleBenchmarkTest {
         UpProcess up = UpProcess.start(
                 List.of("-Xmx3g", "-XX:TieredStopAtLevel=4"),
                 data,
-                List.of("--in-memory", "--nodes=0", "--controllers=namespace-controller"));
+                List.of(
+                        "--in-memory",
+                        "--nodes=0",
+                        "--controllers=namespace-controller",
+                        "--disable-admission-plugins=ServiceAccount"));
         up.awaitReady();
         try (Api api = new Api(Access.read(data.resolve("kubeconfig")))) {
             create(api);

@@ -33,6 +33,7 @@ import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.certificates.v1.CertificateSigningRequest;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import io.fabric8.kubernetes.api.model.flowcontrol.v1.FlowSchema;
+import io.fabric8.kubernetes.api.model.networking.v1.ServiceCIDR;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.kubernetes.api.model.rbac.ClusterRole;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -155,6 +156,7 @@ class ControllerFaultsTest {
     @ExploreFaults(include = UNREADABLE_NEIGHBOR)
     @Running({
         "persistentvolume-binder-controller",
+        "persistentvolume-expander-controller",
         "persistentvolume-protection-controller",
         "persistentvolumeclaim-protection-controller"
     })
@@ -423,6 +425,78 @@ class ControllerFaultsTest {
         cluster.awaitGone(attachment);
         pod("nodeName: lost");
         until(Duration.ofSeconds(30), () -> cluster.list(Pod.class).isEmpty());
+    }
+
+    @ExploreFaults
+    @Running("volumeattributesclass-protection-controller")
+    void anUnusedVolumeAttributesClassIsDeleted() {
+        HasMetadata gold = apply(
+                "storage.k8s.io/v1",
+                "VolumeAttributesClass",
+                "gold",
+                "driverName: example.com\nparameters: {iops: '500'}");
+        cluster.delete(gold);
+        cluster.awaitGone(gold);
+    }
+
+    @ExploreFaults
+    @Running("device-taint-eviction-controller")
+    void aPodWithATaintedDeviceIsEvicted(KubernetesClient client) {
+        HasMetadata pod = pod("nodeName: one, resourceClaims: [{name: gpu, resourceClaimName: gpu}]");
+        setStatus(
+                client,
+                apply(
+                        "resource.k8s.io/v1",
+                        "ResourceClaim",
+                        "gpu",
+                        "spec: {devices: {requests: [{name: gpu, exactly: {deviceClassName: gpu}}]}}"),
+                "{allocation: {devices: {results: [{request: gpu, driver: example.com, pool: one, device: gpu}]}},"
+                        + " reservedFor: [{resource: pods, name: web, uid: %s}]}"
+                                .formatted(pod.getMetadata().getUid()));
+        apply(
+                "resource.k8s.io/v1",
+                "ResourceSlice",
+                "gpus",
+                "spec: {driver: example.com, nodeName: one, pool: {name: one, generation: 1, resourceSliceCount: 1},"
+                        + " devices: [{name: gpu, taints: [{key: broken, effect: NoExecute, timeAdded: '2020-01-01T00:00:00Z'}]}]}");
+        cluster.await(Pod.class, "web", HasMetadata::isMarkedForDeletion);
+    }
+
+    @ExploreFaults
+    @Running("service-cidr-controller")
+    void aServiceCidrBecomesReady() {
+        apply("networking.k8s.io/v1", "ServiceCIDR", "extra", "spec: {cidrs: [10.1.0.0/24]}");
+        cluster.await(
+                ServiceCIDR.class, "extra", it -> it.getStatus().getConditions().size() == 1);
+        cluster.delete(cluster.get(ServiceCIDR.class, "extra"));
+        until(
+                Duration.ofSeconds(10),
+                () -> cluster.find(ServiceCIDR.class, "extra").isEmpty());
+    }
+
+    @ExploreFaults
+    @Running({"bootstrap-signer-controller", "token-cleaner-controller"})
+    void aBootstrapTokenSignsUntilItExpires() {
+        cluster.in("kube-public")
+                .apply("apiVersion: v1\nkind: ConfigMap\nmetadata: {name: cluster-info}\ndata: {kubeconfig: content}");
+        String token = """
+                apiVersion: v1
+                kind: Secret
+                type: bootstrap.kubernetes.io/token
+                metadata: {name: bootstrap-token-abcdef}
+                stringData: {token-id: abcdef, token-secret: 0123456789abcdef, usage-bootstrap-signing: "true", expiration: "%s"}
+                """;
+        cluster.in("kube-system").apply(token.formatted("2999-01-01T00:00:00Z"));
+        cluster.in("kube-public")
+                .await(ConfigMap.class, "cluster-info", it -> it.getData().size() == 2);
+        cluster.in("kube-system").apply(token.formatted("2020-01-01T00:00:00Z"));
+        cluster.in("kube-public")
+                .await(ConfigMap.class, "cluster-info", it -> it.getData().size() == 1);
+        until(
+                Duration.ZERO,
+                () -> cluster.in("kube-system")
+                        .find(Secret.class, "bootstrap-token-abcdef")
+                        .isEmpty());
     }
 
     @ExploreFaults(include = UNREADABLE_NEIGHBOR)

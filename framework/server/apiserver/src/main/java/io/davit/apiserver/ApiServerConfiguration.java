@@ -238,8 +238,10 @@ public class ApiServerConfiguration {
     }
 
     @Bean
-    Health health(Registry registry) {
-        return new Health(HealthChecks.of(registry));
+    Health health(DavitServerOptions options, Registry registry) {
+        Health health = new Health(HealthChecks.of(registry));
+        health.add(options.healthChecks());
+        return health;
     }
 
     @Bean

@@ -4,6 +4,7 @@ import io.davit.apiserver.admission.AdmissionSettings;
 import io.davit.apiserver.aggregation.TrustedProxies;
 import io.davit.apiserver.audit.AuditOptions;
 import io.davit.apiserver.authorization.Authorization;
+import io.davit.apiserver.discovery.HealthCheck;
 import io.davit.apiserver.images.ImageReviews;
 import io.davit.apiserver.security.Authenticator;
 import io.davit.apiserver.security.Frontend;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The options of an API server. Immutable: each {@code with…} method returns a copy. */
@@ -47,6 +49,7 @@ public final class DavitServerOptions implements Cloneable {
     private Duration eventTtl = EventExpiry.DEFAULT;
     private boolean serviceAccounts;
     private boolean asOnEtcd;
+    private List<HealthCheck> healthChecks = List.of();
     private @Nullable AuditOptions audit;
     private @Nullable TracingSettings tracing;
     private int seats = 600;
@@ -243,6 +246,17 @@ public final class DavitServerOptions implements Cloneable {
      */
     public DavitServerOptions withServiceAccounts() {
         return with(copy -> copy.serviceAccounts = true);
+    }
+
+    /** Returns the checks that the health endpoints run in addition to the server's own. */
+    public List<HealthCheck> healthChecks() {
+        return healthChecks;
+    }
+
+    /** Adds a health check. Unlike one added to {@link DavitServer#health()}, it applies from the first request. */
+    public DavitServerOptions withHealthCheck(HealthCheck check) {
+        return with(copy -> copy.healthChecks =
+                Stream.concat(healthChecks.stream(), Stream.of(check)).toList());
     }
 
     /** Returns whether objects over 1.5 MiB are rejected, as on etcd, instead of causing a warning. */

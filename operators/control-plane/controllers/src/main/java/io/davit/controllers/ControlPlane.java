@@ -4,6 +4,8 @@ import io.davit.controllers.accounts.DefaultServiceAccounts;
 import io.davit.controllers.accounts.RootCertificates;
 import io.davit.controllers.accounts.TokenSecrets;
 import io.davit.controllers.accounts.UnusedTokens;
+import io.davit.controllers.bootstrap.BootstrapSigner;
+import io.davit.controllers.bootstrap.TokenCleaner;
 import io.davit.controllers.certificates.CertificateApproval;
 import io.davit.controllers.certificates.CertificateCleaning;
 import io.davit.controllers.certificates.CertificateSigning;
@@ -16,8 +18,9 @@ import io.davit.controllers.flowcontrol.FlowSchemaStatus;
 import io.davit.controllers.garbage.GarbageCollector;
 import io.davit.controllers.jobs.FinishedJobs;
 import io.davit.controllers.namespaces.NamespaceDeletion;
+import io.davit.controllers.nodes.AttachDetachController;
+import io.davit.controllers.nodes.DeviceTaintEviction;
 import io.davit.controllers.nodes.EvictionRates;
-import io.davit.controllers.nodes.ForcedDetachment;
 import io.davit.controllers.nodes.NodeLife;
 import io.davit.controllers.nodes.NodeTtl;
 import io.davit.controllers.nodes.PodGarbage;
@@ -25,9 +28,12 @@ import io.davit.controllers.nodes.TaintEviction;
 import io.davit.controllers.quotas.QuotaUsage;
 import io.davit.controllers.resources.AllObjects;
 import io.davit.controllers.roles.AggregatedRoles;
+import io.davit.controllers.servicecidrs.ServiceCidrController;
 import io.davit.controllers.storage.EphemeralVolumes;
 import io.davit.controllers.storage.VolumeBinding;
 import io.davit.controllers.volumes.ClaimProtection;
+import io.davit.controllers.volumes.ExpandController;
+import io.davit.controllers.volumes.VolumeAttributesClassProtection;
 import io.davit.controllers.volumes.VolumeProtection;
 import io.davit.controllers.workloads.cronjobs.CronJobs;
 import io.davit.controllers.workloads.daemonsets.DaemonSets;
@@ -61,6 +67,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -70,7 +78,13 @@ public final class ControlPlane implements AutoCloseable {
     /** What Kubernetes calls it, and the Lease of the one that acts. */
     public static final String NAME = "kube-controller-manager";
 
+    /** How long {@link #awaitReady()} waits without any progress. */
+    private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(30);
+
+    private static final Duration STARTUP_POLL_INTERVAL = Duration.ofMillis(10);
+
     private final OperatorCluster cluster;
+    private final CountDownLatch closed = new CountDownLatch(1);
 
     private ControlPlane(OperatorCluster cluster) {
         this.cluster = cluster;
@@ -94,6 +108,8 @@ public final class ControlPlane implements AutoCloseable {
                 new UnusedTokens(),
                 new ClaimProtection(objects),
                 new VolumeProtection(),
+                new VolumeAttributesClassProtection(),
+                new ServiceCidrController(),
                 new FinishedJobs());
     }
 
@@ -104,13 +120,17 @@ public final class ControlPlane implements AutoCloseable {
                 new DaemonSets(),
                 new Deployments(),
                 new DeviceClaims(),
+                new DeviceTaintEviction(),
                 new Budgets(),
                 new EndpointsOfServices(),
                 new EndpointSlices(),
                 new MirroredEndpoints(),
                 new Jobs(),
                 new EphemeralVolumes(),
-                new ForcedDetachment(),
+                new AttachDetachController(),
+                new ExpandController(),
+                new BootstrapSigner(),
+                new TokenCleaner(),
                 new NodeLife(EvictionRates.USUAL),
                 new NodeTtl(),
                 new VolumeBinding(),
@@ -224,6 +244,41 @@ public final class ControlPlane implements AutoCloseable {
                 accounts);
     }
 
+    /**
+     * Waits until the controllers have created what a new cluster needs, such as the default ServiceAccount. It gives
+     * up after 30 seconds without progress, because an admission webhook or a quota may reject these objects.
+     *
+     * @return descriptions of the objects that are still missing; empty if the cluster is ready
+     */
+    public List<String> awaitReady() {
+        return awaitReady(STARTUP_TIMEOUT);
+    }
+
+    List<String> awaitReady(Duration timeout) {
+        List<String> missing = missing();
+        long progress = System.nanoTime();
+        try {
+            while (!missing.isEmpty()
+                    && System.nanoTime() - progress < timeout.toNanos()
+                    && !closed.await(STARTUP_POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
+                List<String> before = missing;
+                missing = missing();
+                if (!missing.equals(before)) {
+                    progress = System.nanoTime();
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        return missing;
+    }
+
+    private List<String> missing() {
+        return running().stream()
+                .flatMap(each -> each.failingStartupChecks().stream())
+                .toList();
+    }
+
     public List<RunningController> running() {
         return cluster.controllers();
     }
@@ -235,6 +290,7 @@ public final class ControlPlane implements AutoCloseable {
 
     @Override
     public void close() {
+        closed.countDown();
         cluster.close();
     }
 }

@@ -21,6 +21,7 @@ public final class ControllerAccounts {
 
     /** Accounts that are not named like their controller. */
     private static final Map<String, String> NAMES = Map.ofEntries(
+            Map.entry("bootstrap-signer-controller", "bootstrap-signer"),
             Map.entry("certificatesigningrequest-approving-controller", "certificate-controller"),
             Map.entry("certificatesigningrequest-cleaner-controller", "certificate-controller"),
             Map.entry("certificatesigningrequest-signing-controller", "certificate-controller"),
@@ -41,6 +42,7 @@ public final class ControllerAccounts {
             Map.entry("node-lifecycle-controller", "node-controller"),
             Map.entry("persistentvolume-attach-detach-controller", "attachdetach-controller"),
             Map.entry("persistentvolume-binder-controller", "persistent-volume-binder"),
+            Map.entry("persistentvolume-expander-controller", "expand-controller"),
             Map.entry("persistentvolume-protection-controller", "pv-protection-controller"),
             Map.entry("persistentvolumeclaim-protection-controller", "pvc-protection-controller"),
             Map.entry("pod-garbage-collector-controller", "pod-garbage-collector"),
@@ -48,10 +50,12 @@ public final class ControllerAccounts {
             Map.entry("resourceclaim-controller", "resource-claim-controller"),
             Map.entry("root-ca-certificate-publisher-controller", "root-ca-cert-publisher"),
             Map.entry("scheduler", "system:kube-scheduler"),
+            Map.entry("service-cidr-controller", "service-cidrs-controller"),
             Map.entry("service-lb-controller", ""),
             Map.entry("serviceaccount-controller", "service-account-controller"),
             Map.entry("serviceaccount-token-controller", "system:kube-controller-manager"),
-            Map.entry("taint-eviction-controller", "node-controller"));
+            Map.entry("taint-eviction-controller", "node-controller"),
+            Map.entry("token-cleaner-controller", "token-cleaner"));
 
     private final Map<String, Account> accounts = new TreeMap<>();
 

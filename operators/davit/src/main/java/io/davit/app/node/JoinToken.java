@@ -61,6 +61,8 @@ public record JoinToken(String bearer, String authorityHash) {
                         expiry.truncatedTo(ChronoUnit.SECONDS).toString(),
                         "usage-bootstrap-authentication",
                         "true",
+                        "usage-bootstrap-signing",
+                        "true",
                         "auth-extra-groups",
                         NodeRights.JOINING,
                         "description",

@@ -2,6 +2,7 @@ package io.davit.app.server;
 
 import io.davit.apiserver.DavitServer;
 import io.davit.apiserver.DavitServerOptions;
+import io.davit.apiserver.discovery.HealthCheck;
 import io.davit.apiserver.files.DataDirectory;
 import io.davit.apiserver.security.StaticToken;
 import io.davit.app.cli.Problem;
@@ -31,6 +32,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -46,9 +48,6 @@ public final class Launch implements AutoCloseable {
     /** The cluster IP of the {@code kubernetes} Service: the first address in the default Service CIDR. */
     private static final String SERVICE_ADDRESS = "10.0.0.1";
 
-    /** The controller that creates the {@code default} service account in each namespace. */
-    private static final String SERVICE_ACCOUNTS = "serviceaccount-controller";
-
     /** How long to wait for etcd, which may start later when machines boot together. */
     private static final Duration ETCD_PATIENCE = Duration.ofMinutes(1);
 
@@ -56,6 +55,7 @@ public final class Launch implements AutoCloseable {
 
     private final Deque<AutoCloseable> open = new ArrayDeque<>();
     private final CompletableFuture<StoreException> lost = new CompletableFuture<>();
+    private final CompletableFuture<List<String>> startup = new CompletableFuture<>();
     private @Nullable DavitServer running;
     private @Nullable URI address;
     private @Nullable Path kubeconfig;
@@ -126,6 +126,17 @@ public final class Launch implements AutoCloseable {
         return required(kubeconfig);
     }
 
+    /**
+     * Waits until the cluster is usable: the default ServiceAccount, the aggregated roles, the simulated nodes and the
+     * bundled CRDs exist, as far as their controllers run. {@code /readyz} fails until then.
+     *
+     * @return descriptions of what could not be created; empty if the cluster is ready
+     */
+    public List<String> awaitReady() {
+        return startup.applyToEither(lost.thenApply(cause -> List.of("the store")), missing -> missing)
+                .join();
+    }
+
     /** Registers a callback for when the running server loses its store permanently. */
     public void whenLost(Consumer<StoreException> then) {
         var _ = lost.thenAccept(then);
@@ -187,19 +198,26 @@ public final class Launch implements AutoCloseable {
         if (plan.sharing() != null && plan.sharing().member() != null) {
             options = options.withBootstrapTokens(); // other servers join with a bootstrap token
         }
-        boolean serviceAccounts =
-                plan.controllers().stream().anyMatch(each -> each.name().equals(SERVICE_ACCOUNTS));
-        DavitServer server = opened(DavitServer.start(serviceAccounts ? options.withServiceAccounts() : options));
+        DavitServer server = opened(DavitServer.start(options.withHealthCheck(HealthCheck.ofReadiness(
+                "poststarthook/start-controllers", () -> startup.isDone() ? "" : "not finished"))));
         Path file = plan.kubeconfig() == null ? required(directory).kubeconfig() : plan.kubeconfig();
         URI reached = plan.reach().isLocal() ? server.url() : server.advertisedUrl();
         server.keepKubeconfig(file, reached);
+        if (options.bootstrapTokens()) {
+            ClusterInfo.publish(server, reached);
+        }
         this.kubeconfig = file.toAbsolutePath().normalize();
         this.address = reached;
         this.running = server;
-        opened(controllers).start(server);
-        if (operators != null) {
-            opened(operators).start(server, store);
-        }
+        var _ = opened(controllers)
+                .start(server)
+                .thenCombine(
+                        operators == null
+                                ? CompletableFuture.completedFuture(List.<String>of())
+                                : opened(operators).start(server, store),
+                        (some, more) ->
+                                Stream.concat(some.stream(), more.stream()).toList())
+                .thenAccept(startup::complete);
     }
 
     private AutoCloseable share(EtcdStore store, Duration keep) {

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * Runs controllers in the API server's process. They call the server directly and start after it is serving; from then
@@ -33,6 +34,7 @@ final class RunningControllers implements AutoCloseable {
     private final SharedMeters meters;
     private final LeaderLeases leases;
     private final LateStart late = new LateStart("controllers");
+    private final CompletableFuture<ControlPlane> running = new CompletableFuture<>();
 
     RunningControllers(List<Controller> controllers, LeaderLeases leases, SharedMeters meters) {
         this.controllers = controllers;
@@ -64,15 +66,24 @@ final class RunningControllers implements AutoCloseable {
         return account.name().isEmpty() ? SERVER : new Caller(account.name(), "", List.of(), Map.of());
     }
 
-    void start(DavitServer server) {
-        if (!controllers.isEmpty()) {
-            late.start(
-                    () -> startNow(server),
-                    () -> server.health()
-                            .add(controllers.stream()
-                                    .map(each -> HealthCheck.of(each.name(), () -> "failed to start"))
-                                    .toList()));
+    /** @return completes when startup is over, with descriptions of what is still missing */
+    CompletableFuture<List<String>> start(DavitServer server) {
+        if (controllers.isEmpty()) {
+            return CompletableFuture.completedFuture(List.of());
         }
+        late.start(() -> startNow(server), () -> fail(server));
+        return running.thenApplyAsync(
+                        ControlPlane::awaitReady,
+                        task -> Thread.ofVirtual().name("await-ready").start(task))
+                .exceptionally(failed -> List.of("the controllers"));
+    }
+
+    private void fail(DavitServer server) {
+        server.health()
+                .add(controllers.stream()
+                        .map(each -> HealthCheck.of(each.name(), () -> "failed to start"))
+                        .toList());
+        running.cancel(false);
     }
 
     private Runnable startNow(DavitServer server) {
@@ -86,11 +97,13 @@ final class RunningControllers implements AutoCloseable {
                 leases.named(ControlPlane.NAME),
                 meters.of(server));
         server.health().add(started.running().stream().map(ControllerCheck::of).toList());
+        running.complete(started);
         return started::close;
     }
 
     @Override
     public void close() {
         late.close();
+        running.cancel(false);
     }
 }

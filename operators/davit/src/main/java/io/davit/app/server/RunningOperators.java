@@ -8,10 +8,6 @@ import io.davit.copies.location.Home;
 import io.davit.crds.Manifests;
 import io.davit.etcd.EtcdOperators;
 import io.davit.etcd.copy.OwnStore;
-import io.davit.kinds.codec.YamlBody;
-import io.davit.model.GroupVersion;
-import io.davit.model.GroupVersionKind;
-import io.davit.model.meta.Meta;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.runtime.api.KubernetesJson;
 import io.davit.operator.runtime.cluster.Accounts;
@@ -22,12 +18,7 @@ import io.davit.operator.runtime.connection.Connections;
 import io.davit.operator.runtime.metrics.Telemetry;
 import io.davit.operator.runtime.schedule.OperatorClock;
 import io.davit.pki.Pem;
-import io.davit.registry.Registry;
 import io.davit.registry.request.Caller;
-import io.davit.registry.request.Target;
-import io.davit.registry.resource.ServedVersion;
-import io.davit.registry.write.AppliedBody;
-import io.davit.registry.write.WriteOptions;
 import io.davit.storage.Page;
 import io.davit.storage.Store;
 import io.davit.storage.Subscription;
@@ -45,13 +36,12 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Runs the backup and etcd snapshot operators in the API server's process, connected over HTTP. Their CRDs are
@@ -75,6 +65,7 @@ final class RunningOperators implements AutoCloseable {
     private final SharedMeters meters;
     private final LeaderLeases leases;
     private final LateStart late = new LateStart("operators");
+    private final CompletableFuture<List<String>> installed = new CompletableFuture<>();
 
     RunningOperators(Home home, LeaderLeases leases, SharedMeters meters) {
         this.home = home;
@@ -87,8 +78,10 @@ final class RunningOperators implements AutoCloseable {
         return new StaticToken(token, CALLER);
     }
 
-    void start(DavitServer server, Store store) {
-        late.start(() -> startNow(server, store), () -> {});
+    /** @return completes when the CRDs are installed, or with a description of them if that has failed */
+    CompletableFuture<List<String>> start(DavitServer server, Store store) {
+        late.start(() -> startNow(server, store), () -> installed.complete(List.of("the backup CRDs")));
+        return installed;
     }
 
     private Runnable startNow(DavitServer server, Store store) throws InterruptedException {
@@ -97,7 +90,9 @@ final class RunningOperators implements AutoCloseable {
                         Manifests.ofEtcdSnapshots(),
                         Manifests.ofAccess(BackupOperators.class),
                         Manifests.ofAccess(EtcdOperators.class))
-                .forEach(manifests -> apply(server.registry(), manifests));
+                .flatMap(manifests -> BundledManifests.read(manifests).stream())
+                .forEach(object -> BundledManifests.apply(server.registry(), object, NAME, true));
+        installed.complete(List.of());
         awaitObject(store);
         KubernetesJson json = new KubernetesJson();
         KubernetesClient client = Connections.to(config(server), json).build();
@@ -123,34 +118,6 @@ final class RunningOperators implements AutoCloseable {
                 cluster.close();
             }
         }
-    }
-
-    /**
-     * Applies manifests directly to the registry. A client would add a second of CPU time to each start and keep
-     * threads alive.
-     */
-    private static void apply(Registry registry, String manifests) {
-        try {
-            for (YamlBody each : YamlBody.readAll(manifests.getBytes(StandardCharsets.UTF_8))) {
-                if (each.root() instanceof ObjectNode object) {
-                    registry.writer()
-                            .apply(
-                                    target(registry, object),
-                                    new AppliedBody(object, List.of()),
-                                    true,
-                                    WriteOptions.system(NAME));
-                }
-            }
-        } catch (YamlBody.Unreadable e) {
-            throw new IllegalStateException("a bundled manifest cannot be read: " + e.message(), e);
-        }
-    }
-
-    private static Target target(Registry registry, ObjectNode object) {
-        GroupVersionKind kind = GroupVersion.parse(object.path("apiVersion").asString())
-                .kind(object.path("kind").asString());
-        ServedVersion served = Objects.requireNonNull(registry.catalog().find(kind), () -> kind + " is not served");
-        return Target.of(served, Meta.of(object).namespace(), Meta.of(object).name());
     }
 
     private static void awaitObject(Store store) throws InterruptedException {

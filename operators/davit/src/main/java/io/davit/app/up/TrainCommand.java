@@ -59,6 +59,7 @@ public final class TrainCommand implements Callable<Integer> {
         Path tokens = Files.writeString(directory.resolve("tokens"), TOKEN + ",train,1,system:masters\n");
         try (Launch launch = up("--data", data.toString(), "--port", "0", "--token-auth-file", tokens.toString());
                 KubernetesClient client = client(launch)) {
+            var _ = launch.awaitReady();
             serve(client);
         } finally {
             try (Stream<Path> files = Files.walk(directory)) {

@@ -31,6 +31,7 @@ import io.davit.operator.runtime.controller.Controller;
 import io.davit.pki.Kubeconfig;
 import io.fabric8.kubernetes.api.model.Node;
 import java.io.PrintWriter;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -216,8 +217,11 @@ public final class UpCommand implements Callable<Integer> {
                 backups.home(directory),
                 damaged,
                 access.reach(),
-                options -> console.addTo(plugins.apply(encrypted(settings.apply(limits.apply(
-                        options.withEventTtl(events).withAudit(audited).withTracing(traced)))))),
+                options ->
+                        console.addTo(plugins.apply(encrypted(settings.apply(limits.apply(options.withServiceAccounts()
+                                .withEventTtl(events)
+                                .withAudit(audited)
+                                .withTracing(traced)))))),
                 shared));
         return new Started(launch, directory, dns);
     }
@@ -230,9 +234,12 @@ public final class UpCommand implements Callable<Integer> {
         Runtime.getRuntime()
                 .addShutdownHook(new Thread(() -> stop(stopNode.getNow(() -> {}), launch, stopped), "stop"));
         PrintWriter out = spec.commandLine().getOut();
-        out.println("Davit is ready at " + launch.address());
+        Optional<String> consoleLine = console.serve(launch.server(), launch.address(), schedulers);
+        secret.follow(launch.kubeconfig());
+        new FullHeap(this::endWithoutMemory).watch();
+        out.println(readyLine(launch.address(), launch.awaitReady()));
         out.println(Kubeconfig.export(launch.kubeconfig()));
-        console.serve(launch.server(), launch.address(), schedulers).ifPresent(out::println);
+        consoleLine.ifPresent(out::println);
         started.dns()
                 .ifPresent(each ->
                         out.println("DNS is at 127.0.0.1:" + each.address().getPort()));
@@ -240,8 +247,6 @@ public final class UpCommand implements Callable<Integer> {
         if (directory != null) {
             sharing.tellHowToJoin(out, directory, launch.kubeconfig());
         }
-        secret.follow(launch.kubeconfig());
-        new FullHeap(this::endWithoutMemory).watch();
         AtomicInteger code = new AtomicInteger(ExitCode.OK);
         Consumer<RuntimeException> fail = cause -> {
             complain(Problem.describe(cause));
@@ -252,6 +257,13 @@ public final class UpCommand implements Callable<Integer> {
         stopNode.complete(runtime.startNode(launch.kubeconfig(), out, fail));
         stopped.await();
         return code.get();
+    }
+
+    private static String readyLine(URI address, List<String> missing) {
+        return missing.isEmpty()
+                ? "Davit is ready at " + address
+                : "Davit is serving at %s, but startup is incomplete. Missing: %s"
+                        .formatted(address, String.join(", ", missing));
     }
 
     private DavitServerOptions encrypted(DavitServerOptions options) {

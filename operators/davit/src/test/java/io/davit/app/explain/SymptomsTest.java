@@ -2,6 +2,7 @@ package io.davit.app.explain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.davit.apiserver.DavitServerOptions;
 import io.davit.app.Davit;
 import io.davit.app.server.Launch;
 import io.davit.app.server.Reach;
@@ -28,7 +29,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
-import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -126,7 +126,7 @@ class SymptomsTest {
                 null,
                 false,
                 Reach.THIS_MACHINE,
-                UnaryOperator.identity(),
+                DavitServerOptions::withServiceAccounts,
                 null));
         client = new KubernetesClientBuilder()
                 .withConfig(Config.fromKubeconfig(Files.readString(launch.kubeconfig())))

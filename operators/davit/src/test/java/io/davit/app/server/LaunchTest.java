@@ -3,13 +3,18 @@ package io.davit.app.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.davit.apiserver.discovery.Health;
 import io.davit.apiserver.files.UnusableFileException;
 import io.davit.app.cli.Problem;
+import io.davit.operator.runtime.controller.Cluster;
+import io.davit.operator.runtime.controller.Controller;
 import io.davit.storage.compaction.CompactionSchedule;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -71,6 +76,45 @@ public class LaunchTest {
 
         assertThatThrownBy(() -> Launch.of(inMemory(0, "config")))
                 .hasMessageContaining(theirs + " has entries that Davit did not write");
+    }
+
+    @Test
+    void isNotReadyUntilTheStartupChecksOfControllersPass() {
+        AtomicBoolean created = new AtomicBoolean();
+        Controller slow = new Controller() {
+            @Override
+            public String name() {
+                return "slow";
+            }
+
+            @Override
+            public Reconcile start(Cluster cluster) {
+                cluster.addStartupCheck(() -> created.get() ? Optional.empty() : Optional.of("an object"));
+                return key -> Next.change();
+            }
+        };
+        Launch.Plan plan = new Launch.Plan(
+                null,
+                true,
+                0,
+                temp.resolve("kubeconfig"),
+                CompactionSchedule.DEFAULT_KEEP,
+                List.of(slow),
+                null,
+                false,
+                Reach.THIS_MACHINE,
+                UnaryOperator.identity(),
+                null);
+        try (Launch launch = Launch.of(plan)) {
+            assertThat(launch.server().health().results())
+                    .filteredOn(result -> !result.well())
+                    .containsExactly(new Health.Result("poststarthook/start-controllers", "readyz", false));
+
+            created.set(true);
+
+            assertThat(launch.awaitReady()).isEmpty();
+            assertThat(launch.server().health().results()).allMatch(Health.Result::well);
+        }
     }
 
     private Launch.Plan inData() {

@@ -14,6 +14,7 @@ import io.fabric8.kubernetes.client.ConfigBuilder;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
@@ -83,11 +84,19 @@ final class DevelopmentServer {
                 .build();
     }
 
-    /** Logs, once, how to connect with kubectl. */
+    /** Logs, once, how to connect with kubectl, as soon as the cluster is ready. */
     synchronized void announce() {
         if (!announced) {
             announced = true;
-            System.out.printf("%nDavit is ready at %s%n%s%n%n", server.url(), Kubeconfig.export(file()));
+            List<String> missing = controllers
+                    .thenApply(ControlPlane::awaitReady)
+                    .exceptionally(neverStarted -> List.of("the controllers"))
+                    .join();
+            String incomplete =
+                    missing.isEmpty() ? "" : ", but startup is incomplete. Missing: " + String.join(", ", missing);
+            System.out.printf(
+                    "%nDavit is %s at %s%s%n%s%n%n",
+                    missing.isEmpty() ? "ready" : "serving", server.url(), incomplete, Kubeconfig.export(file()));
         }
     }
 

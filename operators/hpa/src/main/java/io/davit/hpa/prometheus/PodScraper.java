@@ -2,6 +2,7 @@ package io.davit.hpa.prometheus;
 
 import io.davit.hpa.decision.Metrics.MissingException;
 import io.davit.hpa.decision.Sample;
+import io.davit.model.name.Simulation;
 import io.davit.operator.runtime.match.Selectors;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.MetricIdentifier;
@@ -57,15 +58,18 @@ final class PodScraper {
             throws MissingException {
         counts.values().removeIf(each -> each.at().plus(FORGOTTEN).isBefore(clock.get()));
         Map<Pod, CompletableFuture<HttpResponse<String>>> pages = new LinkedHashMap<>();
+        String problem = "no running pod has its own IP address";
         for (Pod pod : pods) {
-            if (isReadable(pod)) {
+            if (isSimulated(pod)) {
+                problem = "pod %s is simulated and has no metrics endpoint: scale on CPU or memory, or %s"
+                        .formatted(pod.getMetadata().getName(), Simulation.USE_REAL_NODES);
+            } else if (isReadable(pod)) {
                 pages.put(
                         pod, Http.begin(HttpRequest.newBuilder(page(place, pod)).header("Accept", "text/plain")));
             }
         }
         Instant deadline = Instant.now().plus(timeout);
         Map<String, Sample> samples = new HashMap<>();
-        String problem = "no running pod has its own IP address";
         for (Map.Entry<Pod, CompletableFuture<HttpResponse<String>>> page : pages.entrySet()) {
             String name = page.getKey().getMetadata().getName();
             try {
@@ -83,6 +87,12 @@ final class PodScraper {
             throw new MissingException(problem);
         }
         return samples;
+    }
+
+    private static boolean isSimulated(Pod pod) {
+        return pod.getStatus() != null
+                && pod.getStatus().getContainerStatuses().stream()
+                        .anyMatch(container -> Simulation.isSimulated(container.getContainerID()));
     }
 
     /** Excludes host-network pods, whose IP address also reaches other processes on the node. */

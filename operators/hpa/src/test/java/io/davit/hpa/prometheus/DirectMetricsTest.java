@@ -19,6 +19,7 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -122,6 +123,23 @@ class DirectMetricsTest {
         page = format.formatted(30); // the container was started anew
         now = now.plusSeconds(15);
         assertThat(value(metrics, requests)).isEqualTo(2000);
+    }
+
+    @Test
+    void neverScrapesSimulatedPods() {
+        AtomicInteger requests = new AtomicInteger();
+        server.createContext("/counted", exchange -> {
+            requests.incrementAndGet();
+            exchange.close();
+        });
+        Metrics metrics = Scaled.with(
+                new DirectMetrics(null, timeout, () -> now),
+                Map.of(DirectMetrics.SCRAPE, server.getAddress().getPort() + "/counted"),
+                "simulated://1");
+
+        assertThatThrownBy(() -> value(metrics, new MetricIdentifier("jobs", null)))
+                .hasMessageContaining("pod web-0 is simulated");
+        assertThat(requests).hasValue(0);
     }
 
     @Test

@@ -42,6 +42,10 @@ final class Scaled {
     private Scaled() {}
 
     static Metrics with(MetricsSource source, Map<String, String> annotations) {
+        return with(source, annotations, "containerd://1");
+    }
+
+    static Metrics with(MetricsSource source, Map<String, String> annotations, String containerId) {
         return source.of(
                 new HorizontalPodAutoscalerBuilder()
                         .withNewMetadata()
@@ -49,11 +53,11 @@ final class Scaled {
                         .withAnnotations(annotations)
                         .endMetadata()
                         .build(),
-                List.of(pod("web-0", "Running"), pod("web-1", "Pending")),
+                List.of(pod("web-0", "Running", containerId), pod("web-1", "Pending", "")),
                 NONE);
     }
 
-    private static Pod pod(String name, String phase) {
+    private static Pod pod(String name, String phase, String containerId) {
         return new PodBuilder()
                 .withNewMetadata()
                 .withName(name)
@@ -64,6 +68,9 @@ final class Scaled {
                 .withNewStatus()
                 .withPhase(phase)
                 .withPodIP("127.0.0.1")
+                .addNewContainerStatus()
+                .withContainerID(containerId)
+                .endContainerStatus()
                 .endStatus()
                 .build();
     }

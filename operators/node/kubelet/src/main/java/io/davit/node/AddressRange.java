@@ -1,5 +1,6 @@
 package io.davit.node;
 
+import io.davit.model.name.Simulation;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -9,14 +10,14 @@ import java.util.concurrent.ConcurrentHashMap;
 /**
  * The addresses of one simulated node: its own and one for each pod.
  *
- * <p>They come from the unrouted benchmarking block, so a connection to one cannot reach a real host by accident.
+ * <p>They come from {@link Simulation#ADDRESSES}, which is not routed on the Internet.
  *
  * @see <a href="https://www.rfc-editor.org/rfc/rfc2544">RFC 2544</a>
  */
 final class AddressRange {
 
-    private static final int BLOCK = (198 << 24) + (18 << 16);
-    private static final int ALL = 1 << 17;
+    private static final int BLOCK = Simulation.ADDRESSES.network().number().intValue();
+    private static final int ALL = 1 << (Integer.SIZE - Simulation.ADDRESSES.length());
 
     /** Enough for the default limit of 110 pods per node. */
     private static final int LEAST = 128;

@@ -1,5 +1,6 @@
 package io.davit.node;
 
+import io.davit.model.name.Simulation;
 import io.davit.node.admission.Rejection;
 import io.davit.node.configuration.Needs;
 import io.davit.node.configuration.Sources;
@@ -63,9 +64,7 @@ public final class Agent {
     }
 
     Next attend(Pod pod, PodLife.Addresses addresses) {
-        String namespace = pod.getMetadata().getNamespace();
-        Needs needs = new Needs(namespace, Sources.of(api(pod), namespace));
-        PodLife.Outcome outcome = PodLife.of(pod, addresses, runtime, needs, cluster.now());
+        PodLife.Outcome outcome = PodLife.of(pod, addresses, runtime, needs(pod), cluster.now());
         report(pod, outcome);
         return outcome.next()
                 .map(time -> Next.after(Duration.between(cluster.now(), time)))
@@ -74,9 +73,12 @@ public final class Agent {
 
     /** Terminates a pod early and marks it as failed. */
     void end(Pod pod, PodLife.Addresses addresses, End why) {
+        report(pod, PodLife.end(pod, addresses, runtime, needs(pod), cluster.now(), why));
+    }
+
+    private Needs needs(Pod pod) {
         String namespace = pod.getMetadata().getNamespace();
-        Needs needs = new Needs(namespace, Sources.of(api(pod), namespace));
-        report(pod, PodLife.end(pod, addresses, runtime, needs, cluster.now(), why));
+        return new Needs(namespace, Sources.of(api(pod), namespace), Simulation.isSimulated(runtime.version()));
     }
 
     /** Marks a pod that was not admitted as failed. */

@@ -125,6 +125,27 @@ public final class Nodes implements Controller {
                                 .anyMatch(each -> each.getType().equals("Ready") != "True".equals(each.getStatus()));
     }
 
+    /**
+     * Describes the nodes that have not yet registered with this process's kubelet endpoint. Only the leader registers
+     * nodes, possibly from other manifests, so any node suffices on a standby.
+     */
+    private Optional<String> unregistered(Watched<Node> nodes, Front front, boolean leading) {
+        if (!leading && nodes.size() > 0) {
+            return Optional.empty();
+        }
+        List<String> names = all.stream()
+                .map(Machine::name)
+                .filter(name -> !isWaiting(name))
+                .filter(name -> {
+                    Optional<Node> node = nodes.get(new Key(null, name));
+                    return !isSilent(node) && node.filter(front::isIn).isEmpty();
+                })
+                .toList();
+        return names.stream()
+                .findFirst()
+                .map(first -> "Node " + first + (names.size() > 1 ? " and " + (names.size() - 1) + " more" : ""));
+    }
+
     private static boolean isSilent(Optional<Node> node) {
         return node.filter(present -> Trouble.of(present) == Trouble.KUBELET).isPresent();
     }
@@ -152,6 +173,7 @@ public final class Nodes implements Controller {
         Evictions evictions =
                 new Evictions(pods, agent, addresses, () -> front.access().usage());
         machines.keySet().forEach(name -> cluster.wake(new Key(null, name)));
+        cluster.addStartupCheck(() -> unregistered(nodes, front, cluster.isLeading()));
         return key -> {
             Machine machine = key.namespace() == null ? machines.get(key.name()) : null;
             if (machine == null) {

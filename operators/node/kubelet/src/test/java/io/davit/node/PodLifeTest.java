@@ -62,7 +62,7 @@ class PodLifeTest {
                 pod,
                 new PodLife.Addresses("198.18.0.1", "198.18.0.2"),
                 new SimulatedRuntime(),
-                new Needs("default", sources),
+                new Needs("default", sources, true),
                 START.plus(time));
         outcome.news().forEach(news -> events.add(news.reason() + ": " + news.message()));
         return new PodBuilder(pod).withStatus(outcome.status()).build();
@@ -317,5 +317,17 @@ class PodLifeTest {
         assertThat(outcome.over()).isTrue();
         assertThat(over.getStatus().getPhase()).isEqualTo("Succeeded");
         assertThat(events).contains("Killing: Stopping container c");
+    }
+
+    @Test
+    void aMissingSecretIsAttributedToSimulatedHooks() {
+        var _ = at(Duration.ZERO, pod("", "volumes: [{name: tls, secret: {secretName: admission}}]"));
+        var _ = at(Duration.ZERO, pod("", "containers: [{name: c, image: i, envFrom: [{secretRef: {name: redis}}]}]"));
+
+        assertThat(events)
+                .filteredOn(event -> event.contains("not found. This pod is simulated"))
+                .allMatch(event -> event.contains("create it yourself"))
+                .extracting(event -> event.substring(0, event.indexOf(':')))
+                .containsExactly("FailedMount", "Failed");
     }
 }

@@ -1,6 +1,7 @@
 package io.davit.balancer;
 
 import io.davit.balancer.http.Routes;
+import io.davit.model.name.Simulation;
 import io.davit.network.Connections;
 import io.davit.network.Sessions;
 import io.davit.network.Step;
@@ -50,13 +51,15 @@ final class IngressRoutes implements Routes {
         InetSocketAddress door(Way.Place place) throws IOException;
     }
 
-    /** Returns a resolver that connects directly to the pod IP. */
+    /** Returns a resolver that connects directly to the pod IP. Simulated pods may be left from an earlier start. */
     static Doors direct(LiveNetwork live) {
         return place -> live.state().pod(place.pod()).stream()
+                .filter(pod -> pod.getStatus().getContainerStatuses().stream()
+                        .noneMatch(container -> Simulation.isSimulated(container.getContainerID())))
                 .flatMap(pod -> Addresses.of(pod).stream())
                 .findFirst()
                 .map(address -> new InetSocketAddress(InetAddress.ofLiteral(address), place.port()))
-                .orElseThrow(() -> new IOException("pod " + place.pod() + " has no address"));
+                .orElseThrow(() -> new IOException("pod " + place.pod() + " is simulated or has no address"));
     }
 
     @Override

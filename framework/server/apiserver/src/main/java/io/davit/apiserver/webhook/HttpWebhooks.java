@@ -81,9 +81,7 @@ public final class HttpWebhooks implements Webhooks, AutoCloseable {
         InetSocketAddress address;
         try {
             WebhookEndpoint.Service service = endpoint.service();
-            address = service == null
-                    ? InetSocketAddress.createUnresolved(place.host(), place.port())
-                    : services.of(service);
+            address = service == null ? services.ofHost(place.host(), place.port()) : services.of(service);
         } catch (WebhookFailure e) {
             throw new WebhookFailure(shown(place, timeout) + e.message());
         }

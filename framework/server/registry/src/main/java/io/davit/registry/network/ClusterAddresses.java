@@ -59,7 +59,7 @@ final class ClusterAddresses {
         for (CachedObject object :
                 served.stored().cache().list(served.stored().prefix()).objects()) {
             ObjectNode range = object.tree();
-            if (isReady(range)) {
+            if (isReady(range) && !Meta.of(range).isTerminating()) {
                 for (JsonNode cidr : range.path("spec").path("cidrs")) {
                     if (cidr.asString("").indexOf(':') < 0) {
                         ranges.add(AddressRange.parse(cidr.asString("")));

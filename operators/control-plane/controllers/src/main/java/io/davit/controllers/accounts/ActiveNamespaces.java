@@ -7,6 +7,8 @@ import io.davit.operator.runtime.watch.Watched;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Objects that each namespace has while it is active. */
@@ -24,6 +26,15 @@ final class ActiveNamespaces {
                 .get(namespace)
                 .filter(found -> found.getMetadata().getDeletionTimestamp() == null)
                 .isPresent();
+    }
+
+    /** Delays readiness until the namespaces {@code default} and {@code kube-system} have the object. */
+    static void requireAtStartup(Cluster cluster, Watched<?> objects, String kind, String name) {
+        for (String namespace : List.of("default", "kube-system")) {
+            cluster.addStartupCheck(() -> objects.get(new Key(namespace, name)).isPresent()
+                    ? Optional.empty()
+                    : Optional.of("%s %s/%s".formatted(kind, namespace, name)));
+        }
     }
 
     /** Creates the object, unless it exists already or the namespace has begun to terminate. */

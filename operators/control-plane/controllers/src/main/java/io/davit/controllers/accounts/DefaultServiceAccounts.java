@@ -23,6 +23,7 @@ public final class DefaultServiceAccounts implements Controller {
         Watched<Namespace> namespaces = cluster.watch(Namespace.class, Key::of);
         Watched<ServiceAccount> accounts =
                 cluster.watchSelected(ServiceAccount.class, "metadata.name=" + DEFAULT, ActiveNamespaces::keyOf);
+        ActiveNamespaces.requireAtStartup(cluster, accounts, "ServiceAccount", DEFAULT);
         return namespace -> {
             if (ActiveNamespaces.contain(namespaces, namespace)
                     && accounts.get(new Key(namespace.name(), DEFAULT)).isEmpty()) {

@@ -38,6 +38,9 @@ public final class RootCertificates implements Controller {
         Watched<ConfigMap> maps =
                 cluster.watchSelected(ConfigMap.class, "metadata.name=" + NAME, ActiveNamespaces::keyOf);
         Optional<String> authority = authority(cluster.client().getConfiguration());
+        if (authority.isPresent()) {
+            ActiveNamespaces.requireAtStartup(cluster, maps, "ConfigMap", NAME);
+        }
         return namespace -> {
             if (authority.isPresent() && ActiveNamespaces.contain(namespaces, namespace)) {
                 publish(cluster, namespace.name(), authority.get(), maps.get(new Key(namespace.name(), NAME)));

@@ -14,6 +14,7 @@ import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -22,6 +23,8 @@ import java.util.Set;
  * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/rbac/#aggregated-clusterroles">Aggregated ClusterRoles</a>
  */
 public final class AggregatedRoles implements Controller {
+
+    private static final Set<String> USER_FACING = Set.of("admin", "edit", "view");
 
     @Override
     public String name() {
@@ -40,6 +43,7 @@ public final class AggregatedRoles implements Controller {
                                 .filter(AggregatedRoles::aggregates)
                                 .map(Key::of)
                                 .toList()));
+        cluster.addStartupCheck(() -> incomplete(roles.getFirst().all()));
         return key -> {
             roles.getFirst().get(key).filter(AggregatedRoles::aggregates).ifPresent(role -> {
                 List<PolicyRule> rules = rules(role, roles.getFirst().all());
@@ -49,6 +53,16 @@ public final class AggregatedRoles implements Controller {
             });
             return Next.change();
         };
+    }
+
+    /** Describes the first of the default user-facing roles whose rules are not aggregated yet. */
+    private static Optional<String> incomplete(List<ClusterRole> all) {
+        return all.stream()
+                .filter(role -> USER_FACING.contains(role.getMetadata().getName()) && aggregates(role))
+                .filter(role -> !rules(role, all).equals(role.getRules()))
+                .map(role -> "the aggregated rules of ClusterRole "
+                        + role.getMetadata().getName())
+                .findFirst();
     }
 
     private static boolean aggregates(ClusterRole role) {

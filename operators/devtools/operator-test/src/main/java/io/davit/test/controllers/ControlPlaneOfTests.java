@@ -43,7 +43,14 @@ public final class ControlPlaneOfTests implements TestControllers {
             controllers.add(Nodes.impersonated(manifests(nodes), new SimulatedRuntime()));
             controllers.add(new LocalVolumes());
         }
-        return new Started(ControlPlane.start(administrator, controllers, clock));
+        ControlPlane started = ControlPlane.start(administrator, controllers, clock);
+        List<String> missing = started.awaitReady();
+        if (!missing.isEmpty()) {
+            started.close();
+            throw new IllegalStateException(
+                    "the test cluster's controllers did not create " + String.join(", ", missing));
+        }
+        return new Started(started);
     }
 
     private static List<Node> manifests(TestNodes nodes) {

@@ -1,5 +1,6 @@
 package io.davit.node.configuration;
 
+import io.davit.model.name.Simulation;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EnvFromSource;
 import io.fabric8.kubernetes.api.model.EnvVarSource;
@@ -17,8 +18,14 @@ import org.jspecify.annotations.Nullable;
  * Checks that the ConfigMaps and Secrets that a pod requires exist, and reports missing ones with kubelet's messages.
  *
  * @param namespace the pod's namespace
+ * @param simulated whether the node is simulated, which is a likely cause of a missing Secret
  */
-public record Needs(String namespace, Sources sources) {
+public record Needs(String namespace, Sources sources, boolean simulated) {
+
+    /** Helm usually deletes a hook Job once it has succeeded, so there is none left to name. */
+    private static final String SIMULATION_HINT = ". This pod is simulated, and so are Helm hook Jobs and operators in"
+            + " this cluster: they run no code. If one of them should create the Secret, create it yourself, or "
+            + Simulation.USE_REAL_NODES;
 
     /** The root CA ConfigMap, which every namespace gets automatically. */
     private static final String AUTHORITY = "kube-root-ca.crt";
@@ -68,7 +75,7 @@ public record Needs(String namespace, Sources sources) {
                 : lack("secret", name, sources.secret(name), items, "references non-existent secret");
     }
 
-    private static Optional<String> lack(
+    private Optional<String> lack(
             String kind, String name, Optional<Set<String>> keys, List<KeyToPath> items, String problem) {
         return keys.isEmpty()
                 ? Optional.of(notFound(kind, name))
@@ -125,7 +132,7 @@ public record Needs(String namespace, Sources sources) {
                 : Optional.of("couldn't find key %s in %s %s/%s".formatted(key, kind, namespace, name));
     }
 
-    private static String notFound(String kind, String name) {
-        return "%s \"%s\" not found".formatted(kind, name);
+    private String notFound(String kind, String name) {
+        return "%s \"%s\" not found%s".formatted(kind, name, simulated && kind.equals("secret") ? SIMULATION_HINT : "");
     }
 }

@@ -1,5 +1,6 @@
 package io.davit.node.simulation;
 
+import io.davit.model.name.Simulation;
 import io.davit.node.ContainerRuntime;
 import io.davit.node.access.PodAccess;
 import io.davit.node.access.Surroundings;
@@ -49,7 +50,7 @@ public final class SimulatedRuntime implements ContainerRuntime {
 
     @Override
     public String version() {
-        return "simulated://1.0.0";
+        return Simulation.SCHEME + "1.0.0";
     }
 
     @Override
@@ -72,7 +73,7 @@ public final class SimulatedRuntime implements ContainerRuntime {
                     begin(pod).orElse(now).plus(Behaviour.of(pod, container).startAfter());
             return start.isAfter(now)
                     ? new Preparing(start)
-                    : new Started("simulated://" + UUID.randomUUID(), container.getImage(), now);
+                    : new Started(Simulation.SCHEME + UUID.randomUUID(), container.getImage(), now);
         } catch (Behaviour.Unreadable e) {
             return new Refused("CreateContainerConfigError", String.valueOf(e.getMessage()));
         }

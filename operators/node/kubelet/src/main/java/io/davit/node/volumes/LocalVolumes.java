@@ -12,9 +12,11 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.LocalVolumeSource;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeSelectorRequirement;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeBuilder;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.VolumeNodeAffinityBuilder;
 import io.fabric8.kubernetes.api.model.storage.StorageClass;
 import io.fabric8.kubernetes.api.model.storage.StorageClassBuilder;
@@ -22,8 +24,9 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 
-/** Creates the {@code local} StorageClass, which is the default if there is no other, and provisions its volumes. */
+/** Creates the {@code local} StorageClass, which is the default if there is no other, and provisions and expands its volumes. */
 public final class LocalVolumes implements Controller {
 
     /** The annotation in which a real node publishes the directory that holds its volumes. */
@@ -37,6 +40,7 @@ public final class LocalVolumes implements Controller {
     private static final String SELECTED_NODE = "volume.kubernetes.io/selected-node";
     private static final String PROVISIONED = "pv.kubernetes.io/provisioned-by";
     private static final String DEFAULT_CLASS = "storageclass.kubernetes.io/is-default-class";
+    private static final String STORAGE = "storage";
     private static final Key START = new Key(null, CLASS);
 
     private final String provisioner;
@@ -63,14 +67,19 @@ public final class LocalVolumes implements Controller {
     @Override
     public Reconcile start(Cluster cluster) {
         Watched<StorageClass> classes = cluster.watch(StorageClass.class, any -> null);
-        Watched<PersistentVolumeClaim> claims =
-                cluster.watch(PersistentVolumeClaim.class, claim -> isAsked(claim, classes) ? Key.of(claim) : null);
+        Watched<PersistentVolumeClaim> claims = cluster.watch(
+                PersistentVolumeClaim.class,
+                claim -> isAsked(claim, classes) || needsExpansion(claim) ? Key.of(claim) : null);
         Watched<PersistentVolume> volumes =
                 cluster.watch(PersistentVolume.class, volume -> isLeft(volume) ? Key.of(volume) : null);
         cluster.wake(START);
+        cluster.addStartupCheck(() -> classes.size() > 0 ? Optional.empty() : Optional.of("StorageClass " + CLASS));
         return key -> {
             if (key.namespace() != null) {
                 claims.get(key).filter(claim -> isAsked(claim, classes)).ifPresent(claim -> provide(cluster, claim));
+                claims.get(key)
+                        .filter(LocalVolumes::needsExpansion)
+                        .ifPresent(claim -> expand(cluster, claim, volumes));
             } else if (key.equals(START) && classes.all().isEmpty()) {
                 create(cluster, storageClass());
             } else {
@@ -98,10 +107,60 @@ public final class LocalVolumes implements Controller {
                                         .isPresent()));
     }
 
+    private static boolean needsExpansion(PersistentVolumeClaim claim) {
+        if (claim.getStatus() == null || !"Bound".equals(claim.getStatus().getPhase())) {
+            return false;
+        }
+        Quantity capacity = claim.getStatus().getCapacity().get(STORAGE);
+        Quantity requested = claim.getSpec().getResources().getRequests().get(STORAGE);
+        return capacity != null && requested != null && requested.compareTo(capacity) > 0;
+    }
+
+    /** These volumes have no size limit, so only the recorded capacity changes. */
+    private void expand(Cluster cluster, PersistentVolumeClaim claim, Watched<PersistentVolume> volumes) {
+        Quantity size = claim.getSpec().getResources().getRequests().get(STORAGE);
+        if (size == null) {
+            return;
+        }
+        Optional.ofNullable(claim.getSpec().getVolumeName())
+                .flatMap(name -> volumes.get(new Key(null, name)))
+                .filter(this::isOwn)
+                .ifPresent(volume -> {
+                    setCapacity(cluster, volume, "", "spec", size);
+                    setCapacity(cluster, claim, "/status", "status", size);
+                    cluster.events()
+                            .record(
+                                    claim,
+                                    provisioner,
+                                    EventRecorder.Type.Normal,
+                                    "VolumeResizeSuccessful",
+                                    "Resize volume succeeded");
+                });
+    }
+
+    private static void setCapacity(
+            Cluster cluster, HasMetadata object, String subresource, String part, Quantity size) {
+        ObjectMeta meta = object.getMetadata();
+        cluster.api()
+                .tell(
+                        "PATCH",
+                        Kind.of(object).path(meta.getNamespace(), meta.getName()) + subresource,
+                        "application/merge-patch+json",
+                        Map.of(
+                                "metadata",
+                                Map.of("uid", meta.getUid()),
+                                part,
+                                Map.of("capacity", Map.of(STORAGE, size))));
+    }
+
+    private boolean isOwn(PersistentVolume volume) {
+        return volume.getMetadata().getAnnotations() != null
+                && provisioner.equals(volume.getMetadata().getAnnotations().get(PROVISIONED));
+    }
+
     /** Returns whether the volume was provisioned here and its PVC is deleted. */
     private boolean isLeft(PersistentVolume volume) {
-        return volume.getMetadata().getAnnotations() != null
-                && provisioner.equals(volume.getMetadata().getAnnotations().get(PROVISIONED))
+        return isOwn(volume)
                 && volume.getStatus() != null
                 && "Released".equals(volume.getStatus().getPhase())
                 && "Delete".equals(volume.getSpec().getPersistentVolumeReclaimPolicy())

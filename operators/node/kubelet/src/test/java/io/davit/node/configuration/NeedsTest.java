@@ -14,17 +14,20 @@ import org.junit.jupiter.params.provider.CsvSource;
 class NeedsTest {
 
     private static final KubernetesSerialization YAML = new KubernetesSerialization();
-    private static final Needs NEEDS = new Needs("ns", new Sources() {
-        @Override
-        public Optional<Set<String>> configMap(String name) {
-            return name.equals("here") ? Optional.of(Set.of("k")) : Optional.empty();
-        }
+    private static final Needs NEEDS = new Needs(
+            "ns",
+            new Sources() {
+                @Override
+                public Optional<Set<String>> configMap(String name) {
+                    return name.equals("here") ? Optional.of(Set.of("k")) : Optional.empty();
+                }
 
-        @Override
-        public Optional<Set<String>> secret(String name) {
-            return configMap(name);
-        }
-    });
+                @Override
+                public Optional<Set<String>> secret(String name) {
+                    return configMap(name);
+                }
+            },
+            false);
 
     @ParameterizedTest
     @CsvSource(

@@ -10,7 +10,9 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A {@link Controller}'s access to one cluster. */
@@ -63,6 +65,19 @@ public interface Cluster {
 
     /** Registers a resource to close on shutdown. */
     void onStop(AutoCloseable resource);
+
+    /** Returns whether this replica is the leader, and therefore reconciles. */
+    default boolean isLeading() {
+        return true;
+    }
+
+    /**
+     * Registers a check for objects that the controller creates in a new cluster. A control plane that runs the
+     * controller is not ready until the check passes. Other applications do not evaluate it.
+     *
+     * @param missing describes what does not exist yet, or returns empty
+     */
+    default void addStartupCheck(Supplier<Optional<String>> missing) {}
 
     /** Enqueues a key without a watch event. */
     void wake(Key key);

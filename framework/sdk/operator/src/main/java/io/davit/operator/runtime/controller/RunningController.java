@@ -18,9 +18,11 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,6 +39,7 @@ public final class RunningController implements Cluster, AutoCloseable {
     private final List<Watched<?>> watched = new ArrayList<>();
     private final List<AutoCloseable> resources = new ArrayList<>();
     private final List<Runnable> initial = new CopyOnWriteArrayList<>();
+    private final List<Supplier<Optional<String>>> startupChecks = new ArrayList<>();
     private final ControllerLoop loop;
     private final Controller.Reconcile reconcile;
     private volatile boolean started;
@@ -74,6 +77,21 @@ public final class RunningController implements Cluster, AutoCloseable {
 
     public boolean isHealthy() {
         return watched.stream().allMatch(Watched::isHealthy);
+    }
+
+    /** Returns the descriptions of the {@linkplain #addStartupCheck startup checks} that do not pass. */
+    public List<String> failingStartupChecks() {
+        return startupChecks.stream().flatMap(check -> check.get().stream()).toList();
+    }
+
+    @Override
+    public void addStartupCheck(Supplier<Optional<String>> missing) {
+        startupChecks.add(missing);
+    }
+
+    @Override
+    public boolean isLeading() {
+        return shared.asLeader().isLeading();
     }
 
     @Override

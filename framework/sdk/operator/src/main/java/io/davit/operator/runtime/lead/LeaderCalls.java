@@ -18,6 +18,10 @@ public final class LeaderCalls {
         this.isLeading = isLeading;
     }
 
+    public boolean isLeading() {
+        return isLeading.getAsBoolean();
+    }
+
     /** @throws NotLeadingException if this replica does not lead, or lost the leadership during the call */
     public <T extends @Nullable Object> T call(Callable<T> work) throws Exception {
         enter();

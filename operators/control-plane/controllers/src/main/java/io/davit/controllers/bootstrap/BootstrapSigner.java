@@ -1,0 +1,95 @@
+package io.davit.controllers.bootstrap;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.davit.controllers.workloads.Writer;
+import io.davit.operator.runtime.controller.Cluster;
+import io.davit.operator.runtime.controller.Controller;
+import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.runtime.watch.Watched;
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
+import io.fabric8.kubernetes.api.model.Secret;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+
+/**
+ * Signs the kubeconfig in {@code kube-public/cluster-info} with each bootstrap token that allows it, so that a joining
+ * node can verify the cluster's CA with its token.
+ *
+ * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/bootstrap-tokens/#configmap-signing">ConfigMap signing</a>
+ */
+public final class BootstrapSigner implements Controller {
+
+    private static final Key CLUSTER_INFO = new Key("kube-public", "cluster-info");
+    private static final String SIGNATURE = "jws-kubeconfig-";
+    private static final String ALGORITHM = "HmacSHA256";
+
+    @Override
+    public String name() {
+        return "bootstrap-signer-controller";
+    }
+
+    @Override
+    public Reconcile start(Cluster cluster) {
+        Watched<ConfigMap> maps = cluster.watchSelected(
+                ConfigMap.class, "metadata.namespace=kube-public,metadata.name=cluster-info", Key::of);
+        Watched<Secret> secrets =
+                cluster.watchSelected(Secret.class, BootstrapToken.FIELD_SELECTOR, any -> CLUSTER_INFO);
+        Writer writer = new Writer(cluster.api());
+        return Writer.retrying(key -> {
+            Instant now = cluster.now();
+            List<BootstrapToken> tokens = secrets.all().stream()
+                    .map(BootstrapToken::new)
+                    .filter(token -> token.canSign(now))
+                    .toList();
+            maps.get(CLUSTER_INFO)
+                    .filter(map -> map.getData().containsKey("kubeconfig"))
+                    .ifPresent(map -> {
+                        Map<String, String> data = signed(map.getData(), tokens);
+                        if (!data.equals(map.getData())) {
+                            writer.replace(
+                                    new ConfigMapBuilder(map).withData(data).build());
+                        }
+                    });
+            return new Next(tokens.stream()
+                    .flatMap(token -> token.expiration().stream())
+                    .min(Comparator.naturalOrder())
+                    .map(first -> Duration.between(now, first)));
+        });
+    }
+
+    private static Map<String, String> signed(Map<String, String> data, List<BootstrapToken> tokens) {
+        Map<String, String> signed = new TreeMap<>(data);
+        signed.keySet().removeIf(name -> name.startsWith(SIGNATURE));
+        String kubeconfig = data.getOrDefault("kubeconfig", "");
+        tokens.forEach(token -> signed.put(SIGNATURE + token.id(), signature(kubeconfig, token)));
+        return signed;
+    }
+
+    /** Returns a JWS with detached content (RFC 7515, appendix F). kubeadm compares it as a string, so the header must be exactly this. */
+    private static String signature(String content, BootstrapToken token) {
+        String header = encode(
+                "{\"alg\":\"HS256\",\"kid\":\"%s\"}".formatted(token.id()).getBytes(UTF_8));
+        try {
+            Mac mac = Mac.getInstance(ALGORITHM);
+            mac.init(new SecretKeySpec(token.secret().getBytes(UTF_8), ALGORITHM));
+            return header + ".."
+                    + encode(mac.doFinal((header + "." + encode(content.getBytes(UTF_8))).getBytes(UTF_8)));
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("every JDK has " + ALGORITHM, e);
+        }
+    }
+
+    private static String encode(byte[] bytes) {
+        return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
+    }
+}

@@ -1,0 +1,246 @@
+package io.davit.controllers.nodes;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.davit.controllers.workloads.Writer;
+import io.davit.operator.runtime.api.Kind;
+import io.davit.operator.runtime.controller.Cluster;
+import io.davit.operator.runtime.controller.Controller.Next;
+import io.davit.operator.runtime.controller.Controller.Reconcile;
+import io.davit.operator.runtime.event.EventRecorder;
+import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.runtime.watch.Watched;
+import io.fabric8.kubernetes.api.model.AttachedVolume;
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.NodeStatus;
+import io.fabric8.kubernetes.api.model.PersistentVolume;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.storage.CSIDriver;
+import io.fabric8.kubernetes.api.model.storage.VolumeAttachment;
+import io.fabric8.kubernetes.api.model.storage.VolumeAttachmentBuilder;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+
+/** Reconciles the VolumeAttachments and {@code status.volumesAttached} of one node at a time. */
+final class AttachDetachReconciler implements Reconcile {
+
+    /** Set by kubelets. Davit's own nodes have no CSI support and lack it. */
+    private static final String MANAGED = "volumes.kubernetes.io/controller-managed-attach-detach";
+
+    private static final String BY_VOLUME = "PersistentVolume";
+    private static final String SOURCE = "attachdetach-controller";
+    private static final String FAILED = "FailedAttachVolume";
+    private static final Duration MAX_WAIT_FOR_UNMOUNT = Duration.ofMinutes(6);
+
+    private final Cluster cluster;
+    private final Writer writer;
+    private final PodVolumes volumes;
+    private final Watched<Node> nodes;
+    private final Watched<CSIDriver> drivers;
+    private final Watched<VolumeAttachment> byNode;
+    private final Watched<VolumeAttachment> byVolume;
+
+    /** Since when each mounted volume has had no pod, by node and unique name. */
+    private final Map<String, Map<String, Instant>> unusedSince = new ConcurrentHashMap<>();
+
+    AttachDetachReconciler(Cluster cluster) {
+        this.cluster = cluster;
+        writer = new Writer(cluster.api());
+        volumes = new PodVolumes(cluster);
+        nodes = cluster.watch(Node.class, Key::of);
+        drivers = cluster.watchAll(
+                CSIDriver.class, any -> nodes.all().stream().map(Key::of).toList());
+        byNode = cluster.indexed(VolumeAttachment.class, PodsOfNode.INDEX, each -> List.of(nodeName(each)));
+        byVolume = cluster.indexed(VolumeAttachment.class, BY_VOLUME, each -> List.of(volumeName(each)));
+        cluster.watchAll(VolumeAttachment.class, this::affectedNodes);
+    }
+
+    /** Its own node, and those that may be waiting for the volume. */
+    private List<Key> affectedNodes(VolumeAttachment attachment) {
+        return Stream.concat(
+                        Stream.of(new Key(null, nodeName(attachment))),
+                        volumes.volume(volumeName(attachment)).stream()
+                                .flatMap(each -> volumes.nodesUsing(each).stream()))
+                .toList();
+    }
+
+    @Override
+    public Next reconcile(Key key) {
+        Optional<Node> node = nodes.get(key);
+        Map<String, List<Pod>> used = volumes.on(key.name());
+        List<VolumeAttachment> unused = byNode.find(PodsOfNode.INDEX, key.name()).stream()
+                .filter(each -> !each.isMarkedForDeletion() && !used.containsKey(volumeName(each)))
+                .toList();
+        Map<String, Instant> since = new HashMap<>();
+        List<VolumeAttachment> detachable = node.map(NodeTaints::isOutOfService).orElse(true)
+                ? unused
+                : unused.stream()
+                        .filter(each -> mayDetach(node.orElseThrow(), each, since))
+                        .toList();
+        unusedSince.compute(key.name(), (name, before) -> since.isEmpty() ? null : since);
+        Optional<Node> managed = node.filter(AttachDetachReconciler::isManaged);
+        // First, so that the kubelet does not mount a volume that is about to be detached.
+        managed.ifPresent(present -> updateStatus(present, used, detachable));
+        detachable.forEach(writer::delete);
+        managed.ifPresent(present -> used.forEach(
+                (volume, pods) -> attachable(volume, pods).ifPresent(found -> attach(key.name(), found, pods))));
+        return since.values().stream()
+                .map(start -> Duration.between(cluster.now(), start.plus(MAX_WAIT_FOR_UNMOUNT)))
+                .filter(Duration::isPositive)
+                .min(Comparator.naturalOrder())
+                .map(Next::after)
+                .orElse(Next.change());
+    }
+
+    /**
+     * Returns whether an attachment without pods is unmounted, or has timed out on a node that is not ready.
+     *
+     * @param since receives the time since which a mounted volume has been unused
+     */
+    private boolean mayDetach(Node node, VolumeAttachment attachment, Map<String, Instant> since) {
+        String nodeName = node.getMetadata().getName();
+        Optional<String> name = volumes.volume(volumeName(attachment))
+                .flatMap(CsiVolume::of)
+                .filter(csi -> csi.attachmentName(nodeName)
+                        .equals(attachment.getMetadata().getName()))
+                .map(CsiVolume::uniqueName);
+        if (!isManaged(node) || name.isEmpty()) {
+            return false; // another client created it
+        }
+        if (!status(node).getVolumesInUse().contains(name.get())) {
+            return true;
+        }
+        Instant start = unusedSince.getOrDefault(nodeName, Map.of()).getOrDefault(name.get(), cluster.now());
+        since.put(name.get(), start);
+        return !Outage.isReady(node).orElse(false) && !cluster.now().isBefore(start.plus(MAX_WAIT_FOR_UNMOUNT));
+    }
+
+    /** A driver without a CSIDriver object requires attaching. */
+    private Optional<PersistentVolume> attachable(String name, List<Pod> pods) {
+        return volumes.volume(name)
+                .filter(volume -> volume.getSpec().getCsi() != null)
+                .filter(volume -> pods.stream().anyMatch(pod -> volumes.isBound(volume, pod)))
+                .filter(volume -> drivers.get(
+                                new Key(null, volume.getSpec().getCsi().getDriver()))
+                        .map(driver -> driver.getSpec().getAttachRequired())
+                        .orElse(true));
+    }
+
+    /** Synchronized, so that two nodes cannot both find an exclusive volume unattached. */
+    private synchronized void attach(String node, PersistentVolume volume, List<Pod> pods) {
+        String name = volume.getMetadata().getName();
+        CsiVolume csi = CsiVolume.of(volume).orElseThrow();
+        Key key = new Key(null, csi.attachmentName(node));
+        Optional<VolumeAttachment> present = byVolume.get(key);
+        if (present.isPresent()) {
+            present.map(VolumeAttachment::getStatus)
+                    .map(status -> status.getAttachError())
+                    .ifPresent(error -> record(
+                            pods,
+                            EventRecorder.Type.Warning,
+                            FAILED,
+                            "AttachVolume.Attach failed for volume \"%s\" : %s".formatted(name, error.getMessage())));
+        } else if (isExclusive(volume)
+                && byVolume.find(BY_VOLUME, name).stream()
+                        .anyMatch(other -> !nodeName(other).equals(node))) {
+            record(
+                    pods,
+                    EventRecorder.Type.Warning,
+                    FAILED,
+                    "Multi-Attach error for volume \"%s\" Volume is already exclusively attached to one node and can't be attached to another"
+                            .formatted(name));
+        } else {
+            byVolume.write(
+                    key,
+                    () -> writer.create(new VolumeAttachmentBuilder()
+                            .withNewMetadata()
+                            .withName(key.name())
+                            .endMetadata()
+                            .withNewSpec()
+                            .withAttacher(csi.driver())
+                            .withNodeName(node)
+                            .withNewSource()
+                            .withPersistentVolumeName(name)
+                            .endSource()
+                            .endSpec()
+                            .build()));
+        }
+    }
+
+    /** The patch has a {@code resourceVersion} precondition, so it fails if {@code volumesInUse} has changed meanwhile. */
+    private void updateStatus(Node node, Map<String, List<Pod>> used, List<VolumeAttachment> detachable) {
+        String nodeName = node.getMetadata().getName();
+        Set<String> attached = new HashSet<>();
+        byNode.find(PodsOfNode.INDEX, nodeName).stream()
+                .filter(each -> each.getStatus() != null
+                        && Boolean.TRUE.equals(each.getStatus().getAttached()))
+                .filter(each -> !each.isMarkedForDeletion())
+                .forEach(each -> attached.add(each.getMetadata().getName()));
+        detachable.forEach(each -> attached.remove(each.getMetadata().getName()));
+        List<AttachedVolume> before = status(node).getVolumesAttached();
+        List<AttachedVolume> after = new ArrayList<>(before);
+        after.removeIf(entry -> CsiVolume.parse(entry.getName())
+                .filter(csi -> !attached.contains(csi.attachmentName(nodeName)))
+                .isPresent());
+        Map<String, List<Pod>> added = new HashMap<>();
+        used.forEach((name, pods) -> attachable(name, pods)
+                .flatMap(CsiVolume::of)
+                .filter(csi -> attached.contains(csi.attachmentName(nodeName)))
+                .filter(csi -> after.stream().noneMatch(entry -> entry.getName().equals(csi.uniqueName())))
+                .ifPresent(csi -> {
+                    after.add(new AttachedVolume("", csi.uniqueName()));
+                    added.put(name, pods);
+                }));
+        if (after.equals(before)) {
+            return;
+        }
+        ObjectNode patch = JsonNodeFactory.instance.objectNode();
+        patch.putObject("metadata").put("resourceVersion", node.getMetadata().getResourceVersion());
+        patch.putObject("status").set("volumesAttached", cluster.api().valueTree(after));
+        String path = Kind.of(Node.class).path(null, nodeName) + "/status?fieldManager=kube-controller-manager";
+        cluster.api().tell("PATCH", path, "application/merge-patch+json", patch);
+        added.forEach((name, pods) -> record(
+                pods,
+                EventRecorder.Type.Normal,
+                "SuccessfulAttachVolume",
+                "AttachVolume.Attach succeeded for volume \"%s\" ".formatted(name)));
+    }
+
+    private void record(List<Pod> pods, EventRecorder.Type type, String reason, String message) {
+        pods.forEach(pod -> cluster.events().record(pod, SOURCE, type, reason, message));
+    }
+
+    private static boolean isExclusive(PersistentVolume volume) {
+        List<String> modes = volume.getSpec().getAccessModes();
+        return !modes.contains("ReadWriteMany") && !modes.contains("ReadOnlyMany");
+    }
+
+    private static boolean isManaged(Node node) {
+        Map<String, String> annotations = node.getMetadata().getAnnotations();
+        return annotations != null && annotations.containsKey(MANAGED);
+    }
+
+    private static NodeStatus status(Node node) {
+        return Objects.requireNonNullElseGet(node.getStatus(), NodeStatus::new);
+    }
+
+    private static String nodeName(VolumeAttachment attachment) {
+        return attachment.getSpec().getNodeName();
+    }
+
+    /** Empty for an inline volume. */
+    private static String volumeName(VolumeAttachment attachment) {
+        return Objects.requireNonNullElse(attachment.getSpec().getSource().getPersistentVolumeName(), "");
+    }
+}

@@ -1,0 +1,145 @@
+package io.davit.controllers.servicecidrs;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.davit.controllers.workloads.Writer;
+import io.davit.model.name.Cidr;
+import io.davit.model.name.Ip;
+import io.davit.operator.runtime.api.Kind;
+import io.davit.operator.runtime.controller.Cluster;
+import io.davit.operator.runtime.controller.Controller;
+import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.runtime.watch.Watched;
+import io.fabric8.kubernetes.api.model.networking.v1.IPAddress;
+import io.fabric8.kubernetes.api.model.networking.v1.ServiceCIDR;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Marks ServiceCIDRs as ready, and keeps a deleted one until no Service depends on it for its cluster IP.
+ *
+ * @see <a href="https://kubernetes.io/docs/tasks/network/extend-service-ip-ranges/">Extend Service IP Ranges</a>
+ */
+public final class ServiceCidrController implements Controller {
+
+    private static final String NAME = "service-cidr-controller";
+    private static final String FINALIZER = "networking.k8s.io/service-cidr-finalizer";
+    private static final String MANAGED_BY = "ipaddress.kubernetes.io/managed-by";
+    private static final String ALLOCATOR = "ipallocator.k8s.io";
+
+    /** The time that API servers get to stop allocating from a deleted range. */
+    private static final Duration GRACE_PERIOD = Duration.ofSeconds(10);
+
+    @Override
+    public String name() {
+        return NAME;
+    }
+
+    @Override
+    public Reconcile start(Cluster cluster) {
+        Watched<ServiceCIDR> ranges = cluster.watch(ServiceCIDR.class, Key::of);
+        cluster.watchAll(ServiceCIDR.class, any -> terminating(ranges));
+        Watched<IPAddress> addresses = cluster.watchAll(IPAddress.class, any -> terminating(ranges));
+        return Writer.retrying(key -> ranges.get(key)
+                .map(range -> reconcile(cluster, range, ranges, addresses))
+                .orElse(Next.change()));
+    }
+
+    private static List<Key> terminating(Watched<ServiceCIDR> ranges) {
+        return ranges.all().stream()
+                .filter(ServiceCIDR::isMarkedForDeletion)
+                .map(Key::of)
+                .toList();
+    }
+
+    private static Next reconcile(
+            Cluster cluster, ServiceCIDR range, Watched<ServiceCIDR> ranges, Watched<IPAddress> addresses) {
+        if (!range.isMarkedForDeletion()) {
+            setFinalizer(cluster, range, true);
+            setReady(cluster, range, "True", "", "Kubernetes Service CIDR is ready");
+            return Next.change();
+        }
+        if (isNeeded(range, ranges.all(), addresses.all())) {
+            setReady(
+                    cluster,
+                    range,
+                    "False",
+                    "Terminating",
+                    "There are still IPAddresses referencing the ServiceCIDR, please remove them or create a new ServiceCIDR");
+            return Next.change();
+        }
+        Instant deleted = Instant.parse(range.getMetadata().getDeletionTimestamp());
+        Duration left = Duration.between(cluster.now(), deleted.plus(GRACE_PERIOD));
+        if (left.isPositive()) {
+            return Next.after(left);
+        }
+        setFinalizer(cluster, range, false);
+        return Next.change();
+    }
+
+    /** Returns whether the range contains an allocated address that no remaining range contains. */
+    private static boolean isNeeded(ServiceCIDR range, List<ServiceCIDR> all, List<IPAddress> addresses) {
+        List<Cidr> own = cidrs(range).toList();
+        List<Cidr> remaining = all.stream()
+                .filter(other -> !other.isMarkedForDeletion())
+                .flatMap(ServiceCidrController::cidrs)
+                .toList();
+        return addresses.stream()
+                .filter(address -> address.getMetadata().getLabels() != null
+                        && ALLOCATOR.equals(address.getMetadata().getLabels().get(MANAGED_BY)))
+                .flatMap(address ->
+                        Stream.ofNullable(Ip.lenient(address.getMetadata().getName())))
+                .anyMatch(ip -> own.stream().anyMatch(cidr -> cidr.contains(ip))
+                        && remaining.stream().noneMatch(cidr -> cidr.contains(ip)));
+    }
+
+    private static Stream<Cidr> cidrs(ServiceCIDR range) {
+        return Stream.ofNullable(range.getSpec())
+                .flatMap(spec -> spec.getCidrs().stream())
+                .flatMap(cidr -> Stream.ofNullable(Cidr.lenient(cidr)));
+    }
+
+    private static void setFinalizer(Cluster cluster, ServiceCIDR range, boolean present) {
+        if (range.hasFinalizer(FINALIZER) == present) {
+            return;
+        }
+        List<String> finalizers = new ArrayList<>(range.getFinalizers());
+        if (!finalizers.remove(FINALIZER)) {
+            finalizers.add(FINALIZER);
+        }
+        ObjectNode metadata = JsonNodeFactory.instance
+                .objectNode()
+                .put("resourceVersion", range.getMetadata().getResourceVersion());
+        metadata.set("finalizers", cluster.api().valueTree(finalizers));
+        new Writer(cluster.api()).patchMetadata(range, metadata);
+    }
+
+    private static void setReady(Cluster cluster, ServiceCIDR range, String status, String reason, String message) {
+        if (range.getStatus() != null
+                && range.getStatus().getConditions().stream()
+                        .anyMatch(each -> each.getType().equals("Ready")
+                                && each.getStatus().equals(status))) {
+            return;
+        }
+        ObjectNode applied = JsonNodeFactory.instance
+                .objectNode()
+                .put("apiVersion", range.getApiVersion())
+                .put("kind", range.getKind());
+        applied.putObject("metadata").put("name", range.getMetadata().getName());
+        applied.putObject("status")
+                .putArray("conditions")
+                .addObject()
+                .put("type", "Ready")
+                .put("status", status)
+                .put("reason", reason)
+                .put("message", message)
+                .put(
+                        "lastTransitionTime",
+                        cluster.now().truncatedTo(ChronoUnit.SECONDS).toString());
+        cluster.api().applyStatus(Kind.of(ServiceCIDR.class), applied, NAME);
+    }
+}

@@ -1,0 +1,59 @@
+package io.davit.controllers.volumes;
+
+import io.davit.operator.runtime.controller.Cluster;
+import io.davit.operator.runtime.controller.Controller;
+import io.davit.operator.runtime.event.EventRecorder;
+import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.runtime.watch.Watched;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Quantity;
+
+/**
+ * Records the Event {@code ExternalExpanding} for a bound PVC that requests more than its capacity. Davit has no in-tree
+ * volume plugins, so every expansion is the job of an external controller, such as a CSI driver's external-resizer.
+ *
+ * @see <a href="https://kubernetes.io/docs/concepts/storage/persistent-volumes/#expanding-persistent-volumes-claims">Expanding
+ *     Persistent Volumes Claims</a>
+ */
+public final class ExpandController implements Controller {
+
+    private static final String STORAGE = "storage";
+
+    @Override
+    public String name() {
+        return "persistentvolume-expander-controller";
+    }
+
+    @Override
+    public Reconcile start(Cluster cluster) {
+        Watched<PersistentVolumeClaim> claims =
+                cluster.watch(PersistentVolumeClaim.class, claim -> awaitsResizer(claim) ? Key.of(claim) : null);
+        return key -> {
+            claims.get(key)
+                    .filter(ExpandController::awaitsResizer)
+                    .ifPresent(claim -> cluster.events()
+                            .record(
+                                    claim,
+                                    "volume_expand",
+                                    EventRecorder.Type.Normal,
+                                    "ExternalExpanding",
+                                    "waiting for an external controller to expand this PVC"));
+            return Next.change();
+        };
+    }
+
+    /** A resizer that has started sets a condition. */
+    private static boolean awaitsResizer(PersistentVolumeClaim claim) {
+        if (claim.getStatus() == null || !"Bound".equals(claim.getStatus().getPhase())) {
+            return false;
+        }
+        Quantity requested = claim.getSpec().getResources().getRequests().get(STORAGE);
+        Quantity capacity = claim.getStatus().getCapacity().get(STORAGE);
+        return requested != null
+                && capacity != null
+                && requested.compareTo(capacity) > 0
+                && claim.getStatus().getConditions().stream()
+                        .noneMatch(condition -> condition.getType().equals("Resizing")
+                                || condition.getType().equals("FileSystemResizePending"));
+    }
+}

@@ -1,0 +1,37 @@
+package io.davit.controllers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.davit.controllers.accounts.DefaultServiceAccounts;
+import io.davit.test.DavitExtension;
+import io.davit.test.RunningDavit;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+@ExtendWith(DavitExtension.class)
+class StartupTest {
+
+    private static final String QUOTA = """
+            apiVersion: v1
+            kind: ResourceQuota
+            metadata: {name: none, namespace: default}
+            spec: {hard: {count/serviceaccounts: 0}}
+            status: {hard: {count/serviceaccounts: 0}, used: {count/serviceaccounts: 0}}
+            """;
+
+    @Test
+    void reportsRejectedObjectsUntilTheyAreAdmitted(RunningDavit davit) {
+        davit.client().resource(QUOTA).create();
+        davit.client().resource(QUOTA).updateStatus();
+
+        try (ControlPlane plane = ControlPlane.start(davit.config("admin"), List.of(new DefaultServiceAccounts()))) {
+            assertThat(plane.awaitReady(Duration.ofMillis(200))).contains("ServiceAccount default/default");
+
+            davit.client().resource(QUOTA).delete();
+
+            assertThat(plane.awaitReady()).isEmpty();
+        }
+    }
+}
